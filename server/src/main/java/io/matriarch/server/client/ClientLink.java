@@ -1,5 +1,9 @@
 package io.matriarch.server.client;
 
+import java.nio.charset.StandardCharsets;
+import io.matriarch.server.internal.words.FourLetterWords;
+import io.matriarch.server.link.Protocol;
+import io.matriarch.server.link.PortProtocols;
 import io.matriarch.core.database.Overload;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.Event;
@@ -61,6 +65,7 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
     }
 
     private final ClientPort port;
+    private final PortProtocols protocols;
     final Conduit conduit;
     private final Outbox outbox;
     /** Released some time after the last request has completed. */
@@ -107,8 +112,9 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
     /** Set before the first input if this is a session of the built-in console on its private port. */
     ConsoleTickets.@Nullable Ticket ticket;
 
-    ClientLink(ClientPort port, Conduit conduit, String ip) {
+    ClientLink(ClientPort port, PortProtocols protocols, Conduit conduit, String ip) {
         this.port = port;
+        this.protocols = protocols;
         this.conduit = conduit;
         this.ip = ip;
         this.timeoutMillis = port.sessionlessTimeoutMillis();
@@ -372,7 +378,7 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
         public boolean startsFrame(ReceiveBuffer input) {
             int length = input.peekInt();
             if (phase == Phase.FIRST_BYTES) {
-                decodeFirst(length, input.view());
+                decodeFirst(input.view());
             }
             if (phase == Phase.FRAMES && (length < 0 || length > port.maxFrameBytes())) {
                 fail(warnInvalidLength(length));
@@ -412,18 +418,18 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
         }
     }
 
-    private void decodeFirst(int first, Bytes received) {
-        String word = FirstBytes.word(first);
-        if (word != null) {
+    private void decodeFirst(Bytes received) {
+        String word = new String(received.array(), received.offset(), Integer.BYTES, StandardCharsets.ISO_8859_1);
+        if (FourLetterWords.isKnown(word)) {
             if (port.tryHandleWord(word, received, isInputEnded, this)) {
                 phase = Phase.CLOSING;
                 releaseMemory();
             }
             return;
         }
-        String protocol = FirstBytes.foreignProtocol(first);
-        if (protocol != null) {
-            port.warnOfForeignProtocol(ip, protocol);
+        Protocol protocol = Protocol.of(received);
+        if (protocols.isForeign(protocol)) {
+            protocols.warn(ip, protocol);
             fail("does not use the ZooKeeper protocol");
             return;
         }
@@ -552,15 +558,20 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
 
     /** Warns that the client is disconnected because it sent an invalid frame length. Returns the reason. */
     private String warnInvalidLength(int length) {
-        if (length > 0) {
+        if (framesReceived == 0) {
+            // No session request is that large, so a higher limit would not help.
+            protocols.warn(ip, Protocol.UNKNOWN);
+        } else if (length > 0) {
             port.warn(
                     ClientPort.Problem.TOO_LARGE,
                     ip,
                     describe() + " sent a request of " + length + " bytes, but jute.maxbuffer allows "
-                            + port.maxFrameBytes() + "; closing its connection. Send smaller requests, or raise"
-                            + " -Djute.maxbuffer on every server and client [Len error]");
+                            + port.maxFrameBytes() + " on this server; closing its connection. Send smaller requests, or"
+                            + " raise -Djute.maxbuffer to at least " + length + " on every server, and on the clients"
+                            + " that read the data [Len error]");
+            return "sent a frame of " + length + " bytes; the limit is jute.maxbuffer=" + port.maxFrameBytes();
         }
-        return "sent a frame of " + length + " bytes; the limit is jute.maxbuffer=" + port.maxFrameBytes();
+        return "sent a frame of " + length + " bytes; that length is invalid";
     }
 
     private String describe() {

@@ -1,5 +1,6 @@
 package io.matriarch.server.client;
 
+import io.matriarch.server.link.PortProtocols;
 import io.matriarch.core.database.HeapLedger;
 import io.matriarch.core.database.Overload;
 import io.matriarch.core.peer.PeerInspection;
@@ -74,6 +75,8 @@ public final class ClientPort {
     private final ConnectedClients connections;
     private final ClientSocket clear;
     private final ClientSocket secure;
+    private final PortProtocols clearProtocols;
+    private final PortProtocols secureProtocols;
     private final Transport transport;
     private @Nullable ClientSocket console;
     private final @Nullable ClientTls tls;
@@ -97,7 +100,6 @@ public final class ClientPort {
 
     /** The kinds of warnings, each of which has its own rate limit. */
     enum Problem {
-        FOREIGN_PROTOCOL,
         REFUSED,
         TOO_LARGE
     }
@@ -157,6 +159,8 @@ public final class ClientPort {
         this.touched = touched;
         this.config = config;
         this.answers = answers;
+        this.clearProtocols = new PortProtocols("client port", PortProtocols.Service.CLIENTS, events::traceLimited);
+        this.secureProtocols = new PortProtocols("TLS client port", PortProtocols.Service.CLIENTS, events::traceLimited);
         this.ledger = new HeapLedger(config.memory(), () -> 0);
         this.connections = new ConnectedClients(config, this::ledger);
         this.words = new FourLetterWordHandler(config, answers, transport.loop());
@@ -217,7 +221,7 @@ public final class ClientPort {
     @Internal
     public CompletableFuture<Integer> openForConsole(NameLookup names, ConsoleTickets tickets) {
         Consumer<Channel> accepted = channel -> {
-            ClientLink link = new ClientLink(this, new ChannelConduit(channel), ipOf(channel.remoteAddress()));
+            ClientLink link = new ClientLink(this, clearProtocols, new ChannelConduit(channel), ipOf(channel.remoteAddress()));
             channel.pipeline().addLast(tickets.checker(ticket -> link.ticket = ticket), link);
         };
         console = new ClientSocket(
@@ -244,14 +248,18 @@ public final class ClientPort {
 
     private void accept(DirectSocket socket) {
         countClear(socket.remoteAddress());
-        ClientLink link = new ClientLink(this, socket, ipOf(socket.remoteAddress()));
+        ClientLink link = new ClientLink(this, clearProtocols, socket, ipOf(socket.remoteAddress()));
         socket.begin(link);
         link.opened();
     }
 
     private void accept(Channel channel, boolean isSecure) {
         channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
-        ClientLink link = new ClientLink(this, new ChannelConduit(channel), ipOf(channel.remoteAddress()));
+        PortProtocols protocols = isSecure ? secureProtocols : clearProtocols;
+        ClientLink link = new ClientLink(this, protocols, new ChannelConduit(channel), ipOf(channel.remoteAddress()));
+        if (isSecure) {
+            protocols.checkBeforeTls(channel);
+        }
         if (tls != null && (isSecure || isUnified)) {
             link.isSecure = true;
             channel.config().setRecvByteBufAllocator(new AdaptiveRecvByteBufAllocator(64, 2048, MAX_TLS_READ_BYTES));
@@ -439,10 +447,6 @@ public final class ClientPort {
 
     void countSent() {
         framesSent++;
-    }
-
-    void warnOfForeignProtocol(String ip, String protocol) {
-        warn(Problem.FOREIGN_PROTOCOL, ip, "a connection from " + ip + " to the client port sent " + protocol);
     }
 
     /** Counts and logs an overload that concerns the session or the address {@code subject}. */

@@ -1,5 +1,9 @@
 package io.matriarch.server.election;
 
+import io.matriarch.wire.MalformedException;
+import io.matriarch.server.link.SilentSoFar;
+import io.matriarch.server.link.Protocol;
+import io.matriarch.server.link.PortProtocols;
 import io.matriarch.core.port.Event;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.QuorumTls;
@@ -61,6 +65,7 @@ public final class ElectionPort implements ElectionTransport {
     private final Contacts contacts = new Contacts();
     private final DuplicateIdDetector namesakes = new DuplicateIdDetector();
     private final RepeatedWarnings warnings;
+    private final PortProtocols protocols;
     /** For each outbound connection, records the diagnosis if it closes before its first notification. */
     private final Map<Long, Runnable> unheard = new HashMap<>();
 
@@ -96,6 +101,7 @@ public final class ElectionPort implements ElectionTransport {
         this.names = names;
         this.events = events;
         this.warnings = new RepeatedWarnings(events);
+        this.protocols = new PortProtocols("election port", PortProtocols.Service.ELECTION, events::traceLimited);
         this.book = book;
         this.dialler = new Dialler(transport, names, config.connectTimeoutMillis());
         this.tlsSessions = config.quorumTls().filter(QuorumTls::isSpoken).isPresent()
@@ -215,30 +221,31 @@ public final class ElectionPort implements ElectionTransport {
                 perform();
             }
         });
-        Runnable speaksTls = () -> recordRejection(
-                origin,
-                "the server at " + origin
-                        + " uses TLS, but this server uses plaintext; set sslQuorum to the same value on both");
-        Consumer<String> noTls = why -> recordRejection(origin, why);
-        Consumer<String> noSasl = why -> recordRejection(origin, "no SASL with the server at " + origin + ": " + why);
-        gates.tls()
-                .accepted(
-                        channel,
-                        passage(
-                                channel,
-                                () -> channel.pipeline()
-                                        .addLast(new OpeningDecoder(
-                                                opening -> gates.sasl()
-                                                        .accepted(
-                                                                channel,
-                                                                passage(
-                                                                        channel,
-                                                                        () -> opened(id, channel, origin, opening),
-                                                                        noSasl)),
-                                                speaksTls,
-                                                cause -> logMalformedInput(channel, cause))),
-                                noTls));
+        protocols.checkBeforeTls(channel);
+        channel.pipeline().addLast(new SilentSoFar());
+        Runnable ready = () -> readOpening(id, channel, origin);
+        gates.tls().accepted(channel, passage(channel, ready, why -> recordRejection(origin, why)));
         perform();
+    }
+
+    private void readOpening(long id, Channel channel, String origin) {
+        protocols.checkAfterTls(channel, protocol -> {
+            if (protocol == Protocol.TLS) {
+                recordRejection(
+                        origin,
+                        "the server at " + origin
+                                + " uses TLS, but this server uses plaintext; set sslQuorum to the same value on both");
+            }
+        });
+        Consumer<String> noSasl = why -> recordRejection(origin, "no SASL with the server at " + origin + ": " + why);
+        Consumer<InitialMessage> login = opening ->
+                gates.sasl().accepted(channel, passage(channel, () -> opened(id, channel, origin, opening), noSasl));
+        channel.pipeline().addLast(new OpeningDecoder(login, cause -> {
+            logMalformedInput(channel, cause);
+            if (cause instanceof DecoderException && cause.getCause() instanceof MalformedException) {
+                protocols.warn(origin, Protocol.UNKNOWN);
+            }
+        }));
     }
 
     private void opened(long id, Channel channel, String origin, InitialMessage opening) {

@@ -1,5 +1,6 @@
 package io.matriarch.server.http;
 
+import io.matriarch.server.link.PortProtocols;
 import io.matriarch.server.internal.Internal;
 import io.matriarch.server.link.Descriptors;
 import io.matriarch.server.link.Gate;
@@ -32,6 +33,7 @@ public final class HttpServer {
 
     private final RequestBudget requests;
     private final OutputBudget output;
+    private final HttpWarnings warnings;
 
     /** Starts the thread, a daemon called {@code threadName}. Requests may use 1/8 of the heap, and unread responses 1/16. */
     public HttpServer(String threadName) {
@@ -51,6 +53,7 @@ public final class HttpServer {
         this.requests = new RequestBudget(requestBudgetBytes);
         this.output = new OutputBudget(outputBudgetBytes, System::nanoTime);
         this.transport = new Transport(threadName);
+        this.warnings = new HttpWarnings(transport.loop());
     }
 
     /** Makes the memory budgets follow the number of bytes that {@code available} reports. It is polled on the HTTP thread. */
@@ -103,12 +106,15 @@ public final class HttpServer {
     }
 
     private ChannelInitializer<Channel> accepted(HttpPort port, HttpHandler handler) {
+        PortProtocols protocols = new PortProtocols(port.what(), PortProtocols.Service.HTTP, warnings);
         return new ChannelInitializer<>() {
             @Override
             protected void initChannel(Channel channel) {
+                protocols.checkBeforeTls(channel);
                 port.gate().acceptedToStay(channel, new Gate.Passage() {
                     @Override
                     public void ready() {
+                        protocols.checkAfterTls(channel, protocol -> {});
                         HttpConnection.begin(HttpServer.this, channel, port.idleMillis(), handler);
                     }
 

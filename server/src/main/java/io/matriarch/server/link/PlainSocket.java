@@ -77,7 +77,7 @@ public final class PlainSocket extends NioSocketChannel {
     /** Delivers later input on {@code channel} directly to {@code next}, bypassing the pipeline, unless the channel uses TLS. */
     public static void passTo(Taker next, Channel channel) {
         PlainSocket socket = of(channel);
-        if (socket != null) {
+        if (socket != null && channel.pipeline().get(ProtocolCheck.class) == null) {
             socket.taker = next;
         }
     }

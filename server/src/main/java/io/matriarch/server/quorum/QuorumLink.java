@@ -1,5 +1,8 @@
 package io.matriarch.server.quorum;
 
+import io.matriarch.wire.TooLargeException;
+import io.matriarch.server.link.Protocol;
+import io.matriarch.server.link.PortProtocols;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.port.TraceEvent;
@@ -49,7 +52,8 @@ public final class QuorumLink extends ChannelInboundHandlerAdapter implements Li
 
     private final LinkId id;
     private final Origin origin;
-    private final int lengthLimit;
+    private final FieldLimit fieldLimit;
+    private final PortProtocols protocols;
     private final EventQueue events;
     private final LinkTable links;
     private final Consumer<Outbox> touched;
@@ -68,6 +72,9 @@ public final class QuorumLink extends ChannelInboundHandlerAdapter implements Li
     private boolean isInPacket;
 
     private long arrivingNanos;
+    /** Whether a complete packet has arrived, which shows that the other side is a server. */
+    private boolean hasPacket;
+
     private boolean isClosed;
     private boolean isHeld;
     private boolean isBackup;
@@ -85,7 +92,8 @@ public final class QuorumLink extends ChannelInboundHandlerAdapter implements Li
     QuorumLink(
             LinkId id,
             Origin origin,
-            int lengthLimit,
+            FieldLimit fieldLimit,
+            PortProtocols protocols,
             EventQueue events,
             LinkTable links,
             Consumer<Outbox> touched,
@@ -96,7 +104,8 @@ public final class QuorumLink extends ChannelInboundHandlerAdapter implements Li
         this.book = book;
         this.id = id;
         this.origin = origin;
-        this.lengthLimit = lengthLimit;
+        this.fieldLimit = fieldLimit;
+        this.protocols = protocols;
         this.events = events;
         this.links = links;
         this.touched = touched;
@@ -320,8 +329,22 @@ public final class QuorumLink extends ChannelInboundHandlerAdapter implements Li
         try {
             decodeAll();
         } catch (MalformedException e) {
-            fail("sent a malformed packet: " + e.getMessage());
+            fail(diagnose(e));
         }
+    }
+
+    /** Warns of input that an operator can do something about. Returns the reason for closing the link. */
+    private String diagnose(MalformedException failure) {
+        if (hasPacket && failure instanceof TooLargeException large) {
+            String why = fieldLimit.explain(snapshot == null ? received.peekInt() : PacketType.SNAP, large.sizeBytes());
+            if (why != null) {
+                log.warn((learner == null ? "the server at " + address() : "server " + learner) + " " + why);
+                return why;
+            }
+        } else if (!hasPacket && origin != Origin.DIALLED && channel != null) {
+            protocols.warn(channel, Protocol.UNKNOWN, false);
+        }
+        return "sent a malformed packet: " + failure.getMessage();
     }
 
     private void decodeAll() {
@@ -330,11 +353,12 @@ public final class QuorumLink extends ChannelInboundHandlerAdapter implements Li
                 decodeSnapshot(snapshot);
                 continue;
             }
-            int size = QuorumPacket.sizeIfComplete(received.view(), lengthLimit);
+            int size = QuorumPacket.sizeIfComplete(received.view(), fieldLimit.bytes());
             if (size == QuorumPacket.INCOMPLETE) {
                 return;
             }
             QuorumPacket packet = QuorumPacket.decode(received.take(size));
+            hasPacket = true;
             traffic.received(packet);
             if (learner == null
                     && (packet.type() == PacketType.FOLLOWERINFO || packet.type() == PacketType.OBSERVERINFO)) {
@@ -346,7 +370,7 @@ public final class QuorumLink extends ChannelInboundHandlerAdapter implements Li
             }
             events.add(new Event.PacketReceived(id, packet));
             if (origin == Origin.DIALLED && packet.type() == PacketType.SNAP) {
-                snapshot = new SnapshotDecoder(SnapshotDecoder.Source.WIRE, lengthLimit);
+                snapshot = new SnapshotDecoder(SnapshotDecoder.Source.WIRE, fieldLimit.bytes());
             }
         }
     }

@@ -1,5 +1,6 @@
 package io.matriarch.server.quorum;
 
+import io.matriarch.server.link.PortProtocols;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.server.config.MemberConfig;
@@ -23,7 +24,6 @@ import io.matriarch.server.link.SilentSoFar;
 import io.matriarch.server.link.Transport;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.election.HostPort;
-import io.matriarch.wire.quorum.QuorumPacket;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import java.net.InetSocketAddress;
@@ -38,16 +38,15 @@ public final class QuorumPort {
     @Internal
     public static final int MAX_ACCEPTED = 256;
 
-    /** A cap, because twice the largest jute.maxbuffer would overflow an int. */
-    private static final int MOST_LENGTH_LIMIT = Integer.MAX_VALUE - 1024;
-
     /** The budget holds this many of the largest packets, however small the heap is. */
     private static final int MIN_BACKLOG_PACKETS = 4;
 
     private final EventQueue events;
     private final LinkTable links;
     private final Consumer<Outbox> touched;
-    private final int lengthLimit;
+    private final FieldLimit fieldLimit;
+    private final PortProtocols learnerProtocols;
+    private final PortProtocols observerProtocols;
     private final AddressBook book;
     private final Dialler dialler;
     private final HostProbes machines;
@@ -102,10 +101,11 @@ public final class QuorumPort {
         this.links = links;
         this.touched = touched;
         this.book = book;
-        this.lengthLimit = (int)
-                Math.max(QuorumPacket.DEFAULT_LENGTH_LIMIT, Math.min(MOST_LENGTH_LIMIT, 2L * limits.juteMaxBuffer()));
+        this.fieldLimit = new FieldLimit(limits.juteMaxBuffer());
+        this.learnerProtocols = new PortProtocols("quorum port", PortProtocols.Service.QUORUM, events::traceLimited);
+        this.observerProtocols = new PortProtocols("observer master port", PortProtocols.Service.QUORUM, events::traceLimited);
         this.backlogs = new PeerBacklogs(() ->
-                Math.max(Math.min(backlogBytes, events.logTailLimitBytes()), (long) MIN_BACKLOG_PACKETS * lengthLimit));
+                Math.max(Math.min(backlogBytes, events.logTailLimitBytes()), (long) MIN_BACKLOG_PACKETS * fieldLimit.bytes()));
         this.dialler = new Dialler(transport, names, limits.connectTimeoutMillis());
         this.machines = new HostProbes(transport, events);
         this.observerMasterPort = limits.observerMasterPort();
@@ -186,6 +186,8 @@ public final class QuorumPort {
             channel.close();
             return;
         }
+        PortProtocols protocols = protocolsOf(origin);
+        protocols.checkBeforeTls(channel);
         channel.pipeline().addLast(new SilentSoFar());
         accepted++;
         channel.closeFuture().addListener(closed -> accepted--);
@@ -197,7 +199,15 @@ public final class QuorumPort {
                     link.begin(channel);
                 },
                 closed);
-        gates.tls().acceptedToStay(channel, passage(() -> gates.sasl().accepted(channel, toCore), closed));
+        Runnable toSasl = () -> {
+            protocols.checkAfterTls(channel, protocol -> {});
+            gates.sasl().accepted(channel, toCore);
+        };
+        gates.tls().acceptedToStay(channel, passage(toSasl, closed));
+    }
+
+    private PortProtocols protocolsOf(QuorumLink.Origin origin) {
+        return origin == QuorumLink.Origin.OBSERVER ? observerProtocols : learnerProtocols;
     }
 
     private static Gate.Passage passage(Runnable ready, Consumer<String> refused) {
@@ -324,6 +334,6 @@ public final class QuorumPort {
     }
 
     private QuorumLink link(LinkId id, QuorumLink.Origin origin) {
-        return new QuorumLink(id, origin, lengthLimit, events, links, touched, backlogs, book, log);
+        return new QuorumLink(id, origin, fieldLimit, protocolsOf(origin), events, links, touched, backlogs, book, log);
     }
 }

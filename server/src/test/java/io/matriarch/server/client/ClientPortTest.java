@@ -267,12 +267,10 @@ class ClientPortTest {
     }
 
     @Test
-    void httpAndTlsAreRecognisedNamedAndClosed() throws Exception {
+    void aForeignProtocolIsNamedAndClosedWithoutTheCore() throws Exception {
         assertThat(ask("GET / HTTP/1.1\r\n\r\n")).isEmpty();
         assertThat(((TraceEvent.Warning) events.nextTrace()).text())
                 .contains("127.0.0.1", "client port", "HTTP request");
-        assertThat(FirstBytes.foreignProtocol(0x16030100)).contains("TLS");
-        assertThat(FirstBytes.foreignProtocol(45)).isNull();
         assertThat(events.isEmpty()).isTrue();
     }
 

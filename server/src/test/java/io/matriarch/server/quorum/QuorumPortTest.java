@@ -263,6 +263,53 @@ class QuorumPortTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"2, a transaction", "8, a transaction", "15, a snapshot"})
+    void dataFromALeaderWithALargerLimitNamesTheSettingTheSizesAndTheSide(int type, String what) throws Exception {
+        try (ServerSocket leader = new ServerSocket(own.quorumPort(), 1, InetAddress.getLoopbackAddress())) {
+            onLoop(() -> quorum.connect(new LinkId(-1), own.sid()));
+            try (Socket socket = leader.accept()) {
+                events.next(Event.LeaderLinkUp.class);
+                JuteWriter out = new JuteWriter();
+                if (type == PacketType.SNAP) {
+                    SNAP.encode(out);
+                    SnapshotEncoder.encode(pieces().get(0), out);
+                    out.writeBuffer(Bytes.utf8(""));
+                } else {
+                    PACKET.encode(out);
+                    out.writeInt(type);
+                    out.writeLong(1);
+                }
+                assertLimitIsExplained(socket, out, what);
+            }
+        }
+    }
+
+    @Test
+    void aForwardedRequestAboveTheLimitNamesTheSettingTheSizesAndTheSide() throws Exception {
+        onLoop(quorum::listen);
+        try (Socket learner = dial()) {
+            events.next(Event.LearnerLinkUp.class);
+            JuteWriter out = new JuteWriter();
+            PACKET.encode(out);
+            out.writeInt(PacketType.REQUEST);
+            out.writeLong(-1);
+            assertLimitIsExplained(learner, out, "a client's request");
+        }
+    }
+
+    private void assertLimitIsExplained(Socket socket, JuteWriter out, String what) throws Exception {
+        out.writeInt(6_000_001);
+        socket.getOutputStream().write(out.array(), 0, out.length());
+        events.next(Event.PacketReceived.class);
+        assertThat(events.nextSkipping(Event.SnapshotPieceReceived.class, Event.LinkDown.class)
+                        .reason())
+                .contains("jute.maxbuffer")
+                .doesNotContain("malformed");
+        assertThat(events.nextTrace().sentence())
+                .contains(what, "6000001 bytes", "jute.maxbuffer=1048575", "2097150", "on this server", "3000001");
+    }
+
     @Test
     void snapshotBehindSnapIsDecodedUpToItsSignatureAndThenPacketsAgain() throws Exception {
         try (ServerSocket leader = new ServerSocket(own.quorumPort(), 1, InetAddress.getLoopbackAddress())) {

@@ -20,6 +20,7 @@ import io.matriarch.server.link.LinkTable;
 import io.matriarch.server.link.NameLookup;
 import io.matriarch.server.link.Outbox;
 import io.matriarch.server.link.PeerGates;
+import io.matriarch.server.link.ProtocolSample;
 import io.matriarch.server.link.RecordedEvents;
 import io.matriarch.server.link.RepeatedWarnings;
 import io.matriarch.server.link.ScriptedNames;
@@ -98,7 +99,7 @@ class PeerTlsTest {
         }
         events.next(Event.LinkDown.class);
         try (Socket learner = clearSocket()) {
-            learner.getOutputStream().write(PACKET.encode().toByteArray());
+            learner.getOutputStream().write(ProtocolSample.QUORUM.bytes().toByteArray());
             assertThat(isHungUpOn(learner)).isTrue();
         }
         assertThat(events.nextTrace().toString())
