@@ -1,5 +1,6 @@
 package io.matriarch.server;
 
+import io.matriarch.server.internal.disk.OversizedZnodes;
 import io.matriarch.core.database.DatabaseLoader;
 import io.matriarch.core.peer.PeerStatus;
 import io.matriarch.core.port.Recovered;
@@ -140,11 +141,13 @@ public final class MatriarchServer implements AutoCloseable {
             SlowFsyncReporter files = new SlowFsyncReporter(
                     config.fsyncsLog() ? volume : new NoFsyncFileSystem(volume), System::nanoTime);
             StartupMetrics times = new StartupMetrics(loader);
+            OversizedZnodes oversized = new OversizedZnodes(times, config.juteMaxBuffer());
             StorageLane lane;
-            try (ParallelLoader beside = new ParallelLoader(times)) {
+            try (ParallelLoader beside = new ParallelLoader(oversized)) {
                 lane = openLane(config, files, beside, locks);
             }
             lane.notices().forEach(notice -> LOG.warn("server {}: {}", config.self(), notice));
+            oversized.warning(loader.recovered().tree()).ifPresent(text -> LOG.warn("server {}: {}", config.self(), text));
             Members members = keepConfiguration(config, files, lane, locks);
             ServerHost host = new ServerHost(config, members.next(), lane, locks::close, traces, keys, route);
             files.reportTo(host::diskProgressed);

@@ -85,6 +85,11 @@ final class ConfigReader {
     /** Reads the configuration like {@link #read}, but returns a report for each line instead of throwing. */
     ConfigCheck check() {
         readAll();
+        if (settings.problems().isEmpty()) {
+            // A start does not wait for these lookups. AddressMonitor logs the same findings.
+            ServerConfig config = snapshot();
+            AddressReview.of(config, config.members(), hosts).forEach(finding -> settings.warn(finding.key(), finding.text()));
+        }
         int exitCode = settings.problems().isEmpty() ? 0 : refusal().exitCode();
         return new ConfigCheckBuilder(settings, snapshot(), options).check(exitCode);
     }

@@ -48,7 +48,8 @@ final class HandshakeInputLimiter extends ChannelDuplexHandler {
 
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
-        if (event == ChannelInputShutdownEvent.INSTANCE) {
+        // A TCP probe has sent nothing that could be lost.
+        if (event == ChannelInputShutdownEvent.INSTANCE && receivedBytes > 0) {
             hasEnded = true;
             onEnd.run();
         } else {

@@ -1,5 +1,7 @@
 package io.matriarch.server.internal.host;
 
+import io.matriarch.server.config.AddressReview;
+import io.matriarch.server.link.AddressMonitor;
 import io.matriarch.core.peer.Peer;
 import io.matriarch.core.peer.PeerInspection;
 import io.matriarch.core.peer.PeerStatus;
@@ -205,6 +207,11 @@ public final class ServerHost implements CoreLoop.Owner {
         warnings.register(this::leaseWaitWarnings);
         warnings.register(diskSpace::warnings);
         JaasMonitor.monitor(config, warnings, loop);
+        AddressMonitor addresses = new AddressMonitor(book, names, members -> AddressReview.of(config, members), coreLoop);
+        addresses.begin(loop);
+        if (waiting != null) {
+            waiting.mention(addresses::warnings);
+        }
         warnings.register(this::treeMemoryWarnings);
         SequenceMonitor.start(loop, coreLoop::inspection, warnings, coreLoop::trace);
         IntegrityMonitor.register(metrics.registry(), warnings, loop, coreLoop::status);
