@@ -1,9 +1,9 @@
 package io.matriarch.server;
 
-import io.matriarch.server.internal.disk.OversizedZnodes;
 import io.matriarch.core.port.Recovered;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.internal.disk.ObservedLoader;
+import io.matriarch.server.internal.disk.OversizedZnodes;
 import io.matriarch.server.internal.disk.StableLogFileSystem;
 import io.matriarch.server.internal.disk.StorageSetup;
 import io.matriarch.server.internal.host.CoreSetup;

@@ -1,6 +1,5 @@
 package io.matriarch.server;
 
-import io.matriarch.server.internal.disk.OversizedZnodes;
 import io.matriarch.core.database.DatabaseLoader;
 import io.matriarch.core.peer.PeerStatus;
 import io.matriarch.core.port.Recovered;
@@ -11,6 +10,7 @@ import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.internal.BuildInfo;
 import io.matriarch.server.internal.disk.FileLossHandler;
 import io.matriarch.server.internal.disk.NoFsyncFileSystem;
+import io.matriarch.server.internal.disk.OversizedZnodes;
 import io.matriarch.server.internal.disk.ParallelLoader;
 import io.matriarch.server.internal.disk.SlowFsyncReporter;
 import io.matriarch.server.internal.disk.StorageSetup;
@@ -147,7 +147,9 @@ public final class MatriarchServer implements AutoCloseable {
                 lane = openLane(config, files, beside, locks);
             }
             lane.notices().forEach(notice -> LOG.warn("server {}: {}", config.self(), notice));
-            oversized.warning(loader.recovered().tree()).ifPresent(text -> LOG.warn("server {}: {}", config.self(), text));
+            oversized
+                    .warning(loader.recovered().tree())
+                    .ifPresent(text -> LOG.warn("server {}: {}", config.self(), text));
             Members members = keepConfiguration(config, files, lane, locks);
             ServerHost host = new ServerHost(config, members.next(), lane, locks::close, traces, keys, route);
             files.reportTo(host::diskProgressed);

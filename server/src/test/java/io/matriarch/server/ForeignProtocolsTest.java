@@ -16,6 +16,8 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import io.matriarch.harness.ensemble.FreePorts;
+import io.matriarch.harness.tls.KeyStores;
+import io.matriarch.harness.tls.TestIdentity;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.link.ProtocolSample;
@@ -41,8 +43,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.slf4j.LoggerFactory;
-import io.matriarch.harness.tls.KeyStores;
-import io.matriarch.harness.tls.TestIdentity;
 
 /** Sends each protocol to each port of a running ensemble, and reads the log. */
 @Timeout(180)
@@ -244,7 +244,8 @@ class ForeignProtocolsTest {
         Path data = Files.createDirectory(dir.resolve("data" + index));
         Files.writeString(data.resolve("myid"), String.valueOf(index + 1));
         Ports own = all.get(index);
-        StringBuilder text = new StringBuilder("""
+        StringBuilder text = new StringBuilder(
+                """
                 dataDir=DIR/data%d
                 forceSync=no
                 initLimit=30
@@ -267,7 +268,8 @@ class ForeignProtocolsTest {
                 ssl.quorum.hostnameVerification=false
                 """.formatted(index, own.client(), own.secure(), own.master(), own.admin(), own.metrics()));
         for (int i = 0; i < all.size(); i++) {
-            text.append("server.%d=127.0.0.1:%d:%d\n".formatted(i + 1, all.get(i).quorum(), all.get(i).election()));
+            text.append("server.%d=127.0.0.1:%d:%d\n"
+                    .formatted(i + 1, all.get(i).quorum(), all.get(i).election()));
         }
         String settings = text.append(security.settings).toString();
         return ServerConfig.load(Files.writeString(

@@ -20,8 +20,9 @@ import org.jspecify.annotations.Nullable;
 final class LogReader implements Closeable {
     /** clientId long, cxid int, zxid long, time long, type int (ZAB-6.1). */
     /** Follows the size of a record or znode that exceeds the format's limit. */
-    static final String FIXED_LIMIT_ADVICE = " (jute.maxbuffer does not raise this limit; if ZooKeeper wrote data that large,"
-            + " delete it there and take a snapshot)";
+    static final String FIXED_LIMIT_ADVICE =
+            " (jute.maxbuffer does not raise this limit; if ZooKeeper wrote data that large,"
+                    + " delete it there and take a snapshot)";
 
     private static final int TXN_HEADER_BYTES = 32;
 
@@ -212,9 +213,11 @@ final class LogReader implements Closeable {
         int length = intAt(at + LENGTH_AT);
         if (length < TXN_HEADER_BYTES || length > LogFormat.MAX_PAYLOAD_BYTES) {
             long end = at + LogFormat.RECORD_OVERHEAD_BYTES + length;
-            boolean isComplete = length > LogFormat.MAX_PAYLOAD_BYTES && end <= fileSize && byteAt(end - 1) == LogFormat.END_MARK;
+            boolean isComplete =
+                    length > LogFormat.MAX_PAYLOAD_BYTES && end <= fileSize && byteAt(end - 1) == LogFormat.END_MARK;
             return isComplete
-                    ? "a record of " + length + " bytes, above the limit of " + LogFormat.MAX_PAYLOAD_BYTES + " bytes" + FIXED_LIMIT_ADVICE
+                    ? "a record of " + length + " bytes, above the limit of " + LogFormat.MAX_PAYLOAD_BYTES + " bytes"
+                            + FIXED_LIMIT_ADVICE
                     : "invalid record length " + length;
         }
         long end = at + LogFormat.RECORD_OVERHEAD_BYTES + length;

@@ -1,9 +1,9 @@
 package io.matriarch.storage;
 
-import io.matriarch.wire.TooLargeException;
 import io.matriarch.storage.DataDirLayout.NumberedFile;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.MalformedException;
+import io.matriarch.wire.TooLargeException;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.disk.SnapshotDecoder;
 import io.matriarch.wire.disk.SnapshotFormat;

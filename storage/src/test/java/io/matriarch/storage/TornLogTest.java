@@ -3,7 +3,6 @@ package io.matriarch.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.nio.ByteBuffer;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.LogEntry;
 import io.matriarch.junit.VerifyTier;
@@ -12,6 +11,7 @@ import io.matriarch.wire.JuteWriter;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.disk.LogFormat;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;

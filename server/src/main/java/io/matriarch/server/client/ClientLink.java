@@ -1,9 +1,5 @@
 package io.matriarch.server.client;
 
-import java.nio.charset.StandardCharsets;
-import io.matriarch.server.internal.words.FourLetterWords;
-import io.matriarch.server.link.Protocol;
-import io.matriarch.server.link.PortProtocols;
 import io.matriarch.core.database.Overload;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.Event;
@@ -13,6 +9,7 @@ import io.matriarch.core.request.ClientStats;
 import io.matriarch.server.internal.Internal;
 import io.matriarch.server.internal.inspection.ConnectionStatus;
 import io.matriarch.server.internal.load.ConnectionLoad;
+import io.matriarch.server.internal.words.FourLetterWords;
 import io.matriarch.server.link.ChannelConduit;
 import io.matriarch.server.link.Conduit;
 import io.matriarch.server.link.DirectSocket;
@@ -20,6 +17,8 @@ import io.matriarch.server.link.Link;
 import io.matriarch.server.link.Outbox;
 import io.matriarch.server.link.PeerCertificate;
 import io.matriarch.server.link.PlainSocket;
+import io.matriarch.server.link.PortProtocols;
+import io.matriarch.server.link.Protocol;
 import io.matriarch.server.link.ReceiveBuffer;
 import io.matriarch.server.link.RemoteAddress;
 import io.matriarch.server.tls.ClientTls;
@@ -38,6 +37,7 @@ import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.netty.util.ReferenceCountUtil;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.util.Map;
 import java.util.Objects;
@@ -566,7 +566,8 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
                     ClientPort.Problem.TOO_LARGE,
                     ip,
                     describe() + " sent a request of " + length + " bytes, but jute.maxbuffer allows "
-                            + port.maxFrameBytes() + " on this server; closing its connection. Send smaller requests, or"
+                            + port.maxFrameBytes()
+                            + " on this server; closing its connection. Send smaller requests, or"
                             + " raise -Djute.maxbuffer to at least " + length + " on every server, and on the clients"
                             + " that read the data [Len error]");
             return "sent a frame of " + length + " bytes; the limit is jute.maxbuffer=" + port.maxFrameBytes();

@@ -1,6 +1,5 @@
 package io.matriarch.server.client;
 
-import io.matriarch.server.link.PortProtocols;
 import io.matriarch.core.database.HeapLedger;
 import io.matriarch.core.database.Overload;
 import io.matriarch.core.peer.PeerInspection;
@@ -26,6 +25,7 @@ import io.matriarch.server.link.LinkTable;
 import io.matriarch.server.link.NameLookup;
 import io.matriarch.server.link.Outbox;
 import io.matriarch.server.link.Periodic;
+import io.matriarch.server.link.PortProtocols;
 import io.matriarch.server.link.RepeatedWarnings;
 import io.matriarch.server.link.Transport;
 import io.matriarch.server.metrics.ClientMetrics;
@@ -160,7 +160,8 @@ public final class ClientPort {
         this.config = config;
         this.answers = answers;
         this.clearProtocols = new PortProtocols("client port", PortProtocols.Service.CLIENTS, events::traceLimited);
-        this.secureProtocols = new PortProtocols("TLS client port", PortProtocols.Service.CLIENTS, events::traceLimited);
+        this.secureProtocols =
+                new PortProtocols("TLS client port", PortProtocols.Service.CLIENTS, events::traceLimited);
         this.ledger = new HeapLedger(config.memory(), () -> 0);
         this.connections = new ConnectedClients(config, this::ledger);
         this.words = new FourLetterWordHandler(config, answers, transport.loop());
@@ -221,7 +222,8 @@ public final class ClientPort {
     @Internal
     public CompletableFuture<Integer> openForConsole(NameLookup names, ConsoleTickets tickets) {
         Consumer<Channel> accepted = channel -> {
-            ClientLink link = new ClientLink(this, clearProtocols, new ChannelConduit(channel), ipOf(channel.remoteAddress()));
+            ClientLink link =
+                    new ClientLink(this, clearProtocols, new ChannelConduit(channel), ipOf(channel.remoteAddress()));
             channel.pipeline().addLast(tickets.checker(ticket -> link.ticket = ticket), link);
         };
         console = new ClientSocket(

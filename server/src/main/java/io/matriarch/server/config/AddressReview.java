@@ -128,7 +128,8 @@ public final class AddressReview {
         // An explicit "localhost" is deliberate if all peers are on this host.
         boolean isUnreachable = own.isLoopback()
                 && endpoints.stream().noneMatch(each -> isOwn(each) && each.isRoutable())
-                && endpoints.stream().anyMatch(each -> isMeantAsLoopback(own.host()) ? isRemote(each) : each.isRoutable());
+                && endpoints.stream()
+                        .anyMatch(each -> isMeantAsLoopback(own.host()) ? isRemote(each) : each.isRoutable());
         if (isUnreachable) {
             return own.subject() + " a loopback address, so no peer on another host can reach this server; "
                     + (isMeantAsLoopback(own.host()) ? "use the address that the peers use" : FIX_NAME)
@@ -177,11 +178,12 @@ public final class AddressReview {
                 .filter(address -> !address.isLoopbackAddress() && !address.isLinkLocalAddress())
                 .toList();
         boolean isShared = endpoints.stream()
-                .anyMatch(other ->
-                        other.sharesElectionPortWith(endpoint) && !Collections.disjoint(other.resolved(), alternatives));
+                .anyMatch(other -> other.sharesElectionPortWith(endpoint)
+                        && !Collections.disjoint(other.resolved(), alternatives));
         return alternatives.size() < 2 || (config.listensOnAllAddresses() && !isShared)
                 ? null
-                : endpoint.host() + " resolves to several addresses (" + listOf(alternatives) + "), but servers use only"
+                : endpoint.host() + " resolves to several addresses (" + listOf(alternatives)
+                        + "), but servers use only"
                         + " the first, and the order can differ between hosts; use a name with one address";
     }
 

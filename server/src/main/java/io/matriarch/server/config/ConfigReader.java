@@ -88,7 +88,8 @@ final class ConfigReader {
         if (settings.problems().isEmpty()) {
             // A start does not wait for these lookups. AddressMonitor logs the same findings.
             ServerConfig config = snapshot();
-            AddressReview.of(config, config.members(), hosts).forEach(finding -> settings.warn(finding.key(), finding.text()));
+            AddressReview.of(config, config.members(), hosts)
+                    .forEach(finding -> settings.warn(finding.key(), finding.text()));
         }
         int exitCode = settings.problems().isEmpty() ? 0 : refusal().exitCode();
         return new ConfigCheckBuilder(settings, snapshot(), options).check(exitCode);

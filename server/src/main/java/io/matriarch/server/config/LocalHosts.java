@@ -1,10 +1,5 @@
 package io.matriarch.server.config;
 
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Map;
-import java.util.List;
-import java.util.Collection;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -12,6 +7,11 @@ import java.net.NetworkInterface;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.UnknownHostException;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +47,8 @@ interface LocalHosts {
             @Override
             public @Nullable String foreignAddressesOf(String host) {
                 List<InetAddress> addresses = addressesOf(List.of(host)).get(host);
-                return addresses == null || addresses.stream().anyMatch(address -> isOnInterface(address) || canBind(address))
+                return addresses == null
+                                || addresses.stream().anyMatch(address -> isOnInterface(address) || canBind(address))
                         ? null
                         : addresses.stream().map(InetAddress::getHostAddress).collect(Collectors.joining(", "));
             }

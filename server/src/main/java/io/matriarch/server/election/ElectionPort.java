@@ -1,9 +1,5 @@
 package io.matriarch.server.election;
 
-import io.matriarch.wire.MalformedException;
-import io.matriarch.server.link.SilentSoFar;
-import io.matriarch.server.link.Protocol;
-import io.matriarch.server.link.PortProtocols;
 import io.matriarch.core.port.Event;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.QuorumTls;
@@ -18,10 +14,14 @@ import io.matriarch.server.link.Listeners;
 import io.matriarch.server.link.NameLookup;
 import io.matriarch.server.link.Obstacle;
 import io.matriarch.server.link.PeerGates;
+import io.matriarch.server.link.PortProtocols;
+import io.matriarch.server.link.Protocol;
 import io.matriarch.server.link.RemoteAddress;
 import io.matriarch.server.link.RepeatedWarnings;
+import io.matriarch.server.link.SilentSoFar;
 import io.matriarch.server.link.Transport;
 import io.matriarch.wire.Bytes;
+import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.election.HostPort;
 import io.matriarch.wire.election.InitialMessage;

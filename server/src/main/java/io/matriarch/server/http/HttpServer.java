@@ -1,10 +1,10 @@
 package io.matriarch.server.http;
 
-import io.matriarch.server.link.PortProtocols;
 import io.matriarch.server.internal.Internal;
 import io.matriarch.server.link.Descriptors;
 import io.matriarch.server.link.Gate;
 import io.matriarch.server.link.Periodic;
+import io.matriarch.server.link.PortProtocols;
 import io.matriarch.server.link.Transport;
 import io.matriarch.wire.election.HostPort;
 import io.netty.channel.Channel;

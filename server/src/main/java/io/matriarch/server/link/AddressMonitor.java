@@ -71,7 +71,8 @@ public final class AddressMonitor {
     private void report(List<String> found) {
         for (String text : found) {
             if (!warnings.contains(text)) {
-                events.traceLimited(AddressMonitor.class, text, new TraceEvent.Warning(TraceEvent.Topic.ELECTION, text));
+                events.traceLimited(
+                        AddressMonitor.class, text, new TraceEvent.Warning(TraceEvent.Topic.ELECTION, text));
             }
         }
         warnings = found;

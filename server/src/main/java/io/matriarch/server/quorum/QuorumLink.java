@@ -1,8 +1,5 @@
 package io.matriarch.server.quorum;
 
-import io.matriarch.wire.TooLargeException;
-import io.matriarch.server.link.Protocol;
-import io.matriarch.server.link.PortProtocols;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.port.TraceEvent;
@@ -14,6 +11,8 @@ import io.matriarch.server.link.LinkTable;
 import io.matriarch.server.link.Outbox;
 import io.matriarch.server.link.PeerCertificate;
 import io.matriarch.server.link.PlainSocket;
+import io.matriarch.server.link.PortProtocols;
+import io.matriarch.server.link.Protocol;
 import io.matriarch.server.link.ReceiveBuffer;
 import io.matriarch.server.link.RemoteAddress;
 import io.matriarch.server.link.RepeatedWarnings;
@@ -23,6 +22,7 @@ import io.matriarch.wire.JuteReader;
 import io.matriarch.wire.JuteWriter;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.ServerId;
+import io.matriarch.wire.TooLargeException;
 import io.matriarch.wire.disk.SnapshotDecoder;
 import io.matriarch.wire.disk.SnapshotEncoder;
 import io.matriarch.wire.disk.SnapshotPiece;

@@ -1,6 +1,5 @@
 package io.matriarch.server.quorum;
 
-import io.matriarch.server.link.PortProtocols;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.server.config.MemberConfig;
@@ -19,6 +18,7 @@ import io.matriarch.server.link.NameLookup;
 import io.matriarch.server.link.Obstacle;
 import io.matriarch.server.link.Outbox;
 import io.matriarch.server.link.PeerGates;
+import io.matriarch.server.link.PortProtocols;
 import io.matriarch.server.link.RepeatedWarnings;
 import io.matriarch.server.link.SilentSoFar;
 import io.matriarch.server.link.Transport;
@@ -103,9 +103,10 @@ public final class QuorumPort {
         this.book = book;
         this.fieldLimit = new FieldLimit(limits.juteMaxBuffer());
         this.learnerProtocols = new PortProtocols("quorum port", PortProtocols.Service.QUORUM, events::traceLimited);
-        this.observerProtocols = new PortProtocols("observer master port", PortProtocols.Service.QUORUM, events::traceLimited);
-        this.backlogs = new PeerBacklogs(() ->
-                Math.max(Math.min(backlogBytes, events.logTailLimitBytes()), (long) MIN_BACKLOG_PACKETS * fieldLimit.bytes()));
+        this.observerProtocols =
+                new PortProtocols("observer master port", PortProtocols.Service.QUORUM, events::traceLimited);
+        this.backlogs = new PeerBacklogs(() -> Math.max(
+                Math.min(backlogBytes, events.logTailLimitBytes()), (long) MIN_BACKLOG_PACKETS * fieldLimit.bytes()));
         this.dialler = new Dialler(transport, names, limits.connectTimeoutMillis());
         this.machines = new HostProbes(transport, events);
         this.observerMasterPort = limits.observerMasterPort();

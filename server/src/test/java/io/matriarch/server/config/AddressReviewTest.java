@@ -140,7 +140,11 @@ class AddressReviewTest {
         text.append("\nclientPort=2181\ninitLimit=5\nsyncLimit=5\n").append(more == null ? "" : more);
         List<String> names = hosts.isEmpty() ? List.of() : List.of(hosts.split(" "));
         for (int i = 0; i < names.size(); i++) {
-            text.append("\nserver.").append(i + 1).append('=').append(names.get(i)).append(":2888:3888");
+            text.append("\nserver.")
+                    .append(i + 1)
+                    .append('=')
+                    .append(names.get(i))
+                    .append(":2888:3888");
         }
         return new ConfigReader(Files.writeString(dir.resolve("zoo.cfg"), text), name -> null, machine);
     }

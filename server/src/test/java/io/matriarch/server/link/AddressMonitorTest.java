@@ -48,8 +48,12 @@ class AddressMonitorTest {
         check();
 
         dns.set("zk1", "127.0.1.1");
-        transport.loop().submit(() -> names.setMembers(book.hosts(), events::trace)).get();
-        await().until(() -> transport.loop().submit(() -> names.knownAddress("zk1") != null).get());
+        transport
+                .loop()
+                .submit(() -> names.setMembers(book.hosts(), events::trace))
+                .get();
+        await().until(() ->
+                transport.loop().submit(() -> names.knownAddress("zk1") != null).get());
         check();
         assertThat(events.nextTrace().sentence()).isEqualTo("server.1: review 2");
 

@@ -36,8 +36,8 @@ class ProtocolTest {
 
             Bytes password = Bytes.wrap(new byte[random.nextInt(40)]);
             JuteWriter out = new JuteWriter();
-            out.writeBuffer(
-                    new ConnectRequest(random.nextInt(50), random.nextLong(), 1, 0, password, i % 2 == 0, false).encode());
+            out.writeBuffer(new ConnectRequest(random.nextInt(50), random.nextLong(), 1, 0, password, i % 2 == 0, false)
+                    .encode());
             assertPrefixes(out.toBytes(), Protocol.CLIENT);
         }
         assertPrefixes(ProtocolSample.TLS.bytes(), Protocol.TLS);
@@ -74,7 +74,8 @@ class ProtocolTest {
                 .checkAfterTls(channel, protocol -> {});
 
         for (int i = 0; i < sample.bytes().length() && channel.isOpen(); i++) {
-            channel.writeInbound(Unpooled.wrappedBuffer(sample.bytes().slice(i, i + 1).toByteArray()));
+            channel.writeInbound(
+                    Unpooled.wrappedBuffer(sample.bytes().slice(i, i + 1).toByteArray()));
         }
 
         assertThat(lines).singleElement().asString().contains(sample.words());

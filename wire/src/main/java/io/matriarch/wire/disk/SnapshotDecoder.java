@@ -1,11 +1,11 @@
 package io.matriarch.wire.disk;
 
-import io.matriarch.wire.TooLargeException;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.JuteReader;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.PackedAcl;
+import io.matriarch.wire.TooLargeException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;

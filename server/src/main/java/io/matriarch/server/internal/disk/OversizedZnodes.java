@@ -3,14 +3,14 @@ package io.matriarch.server.internal.disk;
 import io.matriarch.core.port.LogEntry;
 import io.matriarch.core.port.RecoverySink;
 import io.matriarch.core.port.StoredState;
-import io.matriarch.wire.Zxid;
-import io.matriarch.wire.disk.SnapshotPiece;
-import io.matriarch.server.internal.log.LogText;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.TreeView;
 import io.matriarch.core.tree.Znode;
+import io.matriarch.server.internal.log.LogText;
 import io.matriarch.wire.Bytes;
+import io.matriarch.wire.Zxid;
 import io.matriarch.wire.disk.NodeRecord;
+import io.matriarch.wire.disk.SnapshotPiece;
 import java.util.Iterator;
 import java.util.Objects;
 import java.util.Optional;
@@ -47,7 +47,8 @@ public final class OversizedZnodes implements RecoverySink {
         return sizeBytes <= limitBytes
                 ? Optional.empty()
                 : Optional.of("the largest znode, " + LogText.escape(largest.path()) + ", has " + sizeBytes
-                        + " bytes, but this server has jute.maxbuffer=" + limitBytes + ". Clients with that limit cannot"
+                        + " bytes, but this server has jute.maxbuffer=" + limitBytes
+                        + ". Clients with that limit cannot"
                         + " read it, and servers with that limit may be unable to synchronize. Raise -Djute.maxbuffer on"
                         + " this server to the value under which it was written, or delete the znode");
     }

@@ -1,7 +1,5 @@
 package io.matriarch.server.internal.host;
 
-import io.matriarch.server.config.AddressReview;
-import io.matriarch.server.link.AddressMonitor;
 import io.matriarch.core.peer.Peer;
 import io.matriarch.core.peer.PeerInspection;
 import io.matriarch.core.peer.PeerStatus;
@@ -16,6 +14,7 @@ import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.LeaseWait;
 import io.matriarch.server.admin.AskedServer;
 import io.matriarch.server.client.ClientPort;
+import io.matriarch.server.config.AddressReview;
 import io.matriarch.server.config.AuditKeys;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.ServerConfig;
@@ -35,6 +34,7 @@ import io.matriarch.server.internal.operator.PendingTransfers;
 import io.matriarch.server.jmx.JmxBeans;
 import io.matriarch.server.journal.ElectionJournal;
 import io.matriarch.server.link.AddressBook;
+import io.matriarch.server.link.AddressMonitor;
 import io.matriarch.server.link.Dialler;
 import io.matriarch.server.link.Gate;
 import io.matriarch.server.link.Link;
@@ -207,7 +207,8 @@ public final class ServerHost implements CoreLoop.Owner {
         warnings.register(this::leaseWaitWarnings);
         warnings.register(diskSpace::warnings);
         JaasMonitor.monitor(config, warnings, loop);
-        AddressMonitor addresses = new AddressMonitor(book, names, members -> AddressReview.of(config, members), coreLoop);
+        AddressMonitor addresses =
+                new AddressMonitor(book, names, members -> AddressReview.of(config, members), coreLoop);
         addresses.begin(loop);
         if (waiting != null) {
             waiting.mention(addresses::warnings);
