@@ -1,10 +1,6 @@
 package io.matriarch.server.config;
 
-import io.matriarch.storage.TextFileDecoder;
 import java.io.File;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -51,7 +47,7 @@ final class CommentCheck {
     void check() {
         for (Settings.Given given : settings.given()) {
             if (given.key().endsWith(".passwordPath")) {
-                checkPasswordFile(given);
+                PasswordFileCheck.check(settings, given);
             }
             boolean isCertain = hasComment(given);
             if ((!isCertain && !mayHaveComment(given)) || indexOf(given, settings.problems()) >= 0) {
@@ -123,27 +119,5 @@ final class CommentCheck {
             entries.add(parts[i].strip());
         }
         return entries;
-    }
-
-    private void checkPasswordFile(Settings.Given given) {
-        File file = new File(given.value());
-        if (!file.isFile()) {
-            return; // a pipe can be read only once
-        }
-        try {
-            List<String> lines = TextFileDecoder.decode(Files.readAllBytes(file.toPath()), StandardCharsets.UTF_8)
-                    .lines()
-                    .toList();
-            for (int i = 0; i < lines.size(); i++) {
-                if (TrailingComment.isIn(lines.get(i))) {
-                    settings.warnings()
-                            .add(given.subject() + "line " + (i + 1) + " of the file seems to have a comment, which is"
-                                    + " read as part of the password; the file must contain only the password");
-                    return;
-                }
-            }
-        } catch (IOException e) {
-            // The reader of the password reports this, if the file is needed.
-        }
     }
 }

@@ -78,6 +78,12 @@ enum PathSyntax implements Syntax<Optional<Path>> {
         return null;
     }
 
+    /** Returns the value if a file has this name, and otherwise the value as an editor shows it. */
+    static String asFileName(String value) {
+        String shown = asUtf8(value);
+        return shown.equals(value) || new File(value).exists() ? value : shown;
+    }
+
     /** Compat: the file is read as Latin-1, but editors write UTF-8. A value that is valid UTF-8 is therefore decoded again as UTF-8. */
     static String asUtf8(String value) {
         if (value.chars().allMatch(c -> c < 0x80) || value.chars().anyMatch(c -> c > 0xFF)) {

@@ -8,6 +8,8 @@ enum TextSyntax implements Syntax<String> {
     ANY,
     /** Empty text selects the default. */
     NOT_EMPTY,
+    /** The name of a file that its reader checks. */
+    FILE_NAME,
     /** The host of a client port. */
     CLIENT_HOST;
 
@@ -15,6 +17,9 @@ enum TextSyntax implements Syntax<String> {
     public @Nullable String parse(Key<String> key, String text, Settings settings) {
         if (this == CLIENT_HOST) {
             return parseHost(key, text, settings);
+        }
+        if (this == FILE_NAME) {
+            return PathSyntax.asFileName(text);
         }
         return this == NOT_EMPTY && text.isEmpty() ? null : text;
     }

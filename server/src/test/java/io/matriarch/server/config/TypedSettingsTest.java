@@ -252,13 +252,22 @@ class TypedSettingsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"'%s # rotated\n', 1", "'# the store\n%s\n', 1", "'%s\n# the store\n', 2"})
-    void commentInAPasswordFile_isNamedWithItsLine(String content, int number) throws IOException {
+    @CsvSource({
+        "'%s # rotated\n', line 1 of the file seems to have a comment",
+        "'# the store\n%s\n', line 1 of the file seems to have a comment",
+        "'%s\n# the store\n', line 2 of the file seems to have a comment",
+        "'%s\r\n\r\n', line 2",
+        "'%s\n \n', line 2",
+        "'%s \n', line 1",
+        "'%s\r', line 1",
+        "'%s\r\n', must present a certificate"
+    })
+    void extraTextInAPasswordFile_isNamedWithItsLine(String content, String expected) throws IOException {
         Path file = Files.writeString(dir.resolve("password"), content.formatted(SECRET));
         String key = "ssl.keyStore.passwordPath";
 
         assertThat(lineOf(key, check(key, file.toString())).meaning())
-                .contains("line " + number, "comment")
+                .contains(expected)
                 .doesNotContain(SECRET);
     }
 
