@@ -21,7 +21,7 @@ final class StoreKeys {
 
     StoreKeys(Section section, String prefix, String content) {
         this.content = content;
-        location = section.text(prefix + "location", "")
+        location = section.key(prefix + "location", TextSyntax.FILE_NAME, "")
                 .conditional()
                 .doc("The store at this path contains " + content + ".");
         type = section.text(prefix + "type", "")
@@ -33,7 +33,7 @@ final class StoreKeys {
                 .secret()
                 .conditional()
                 .doc("This is the password of the store.");
-        passwordPath = section.text(prefix + "passwordPath", "")
+        passwordPath = section.key(prefix + "passwordPath", TextSyntax.FILE_NAME, "")
                 .conditional()
                 .doc("This file contains the password, and takes precedence over `password`.");
     }
