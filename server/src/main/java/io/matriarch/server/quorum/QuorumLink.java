@@ -53,6 +53,7 @@ public final class QuorumLink extends ChannelInboundHandlerAdapter implements Li
     private final LinkId id;
     private final Origin origin;
     private final FieldLimit fieldLimit;
+    private final Consumer<String> limitExceeded;
     private final PortProtocols protocols;
     private final EventQueue events;
     private final LinkTable links;
@@ -93,6 +94,7 @@ public final class QuorumLink extends ChannelInboundHandlerAdapter implements Li
             LinkId id,
             Origin origin,
             FieldLimit fieldLimit,
+            Consumer<String> limitExceeded,
             PortProtocols protocols,
             EventQueue events,
             LinkTable links,
@@ -105,6 +107,7 @@ public final class QuorumLink extends ChannelInboundHandlerAdapter implements Li
         this.id = id;
         this.origin = origin;
         this.fieldLimit = fieldLimit;
+        this.limitExceeded = limitExceeded;
         this.protocols = protocols;
         this.events = events;
         this.links = links;
@@ -338,7 +341,8 @@ public final class QuorumLink extends ChannelInboundHandlerAdapter implements Li
         if (hasPacket && failure instanceof TooLargeException large) {
             String why = fieldLimit.explain(snapshot == null ? received.peekInt() : PacketType.SNAP, large.sizeBytes());
             if (why != null) {
-                log.warn((learner == null ? "the server at " + address() : "server " + learner) + " " + why);
+                limitExceeded.accept(
+                        (learner == null ? "the server at " + address() : "server " + learner) + " " + why);
                 return why;
             }
         } else if (!hasPacket && origin != Origin.DIALLED && channel != null) {

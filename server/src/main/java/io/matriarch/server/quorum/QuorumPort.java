@@ -30,13 +30,17 @@ import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Accepts learners while the core requests it, and connects to leaders (ZAB-2.1). Core thread only. */
 public final class QuorumPort {
     /** The limit on concurrent inbound connections, which is more than any ensemble has members. */
     @Internal
     public static final int MAX_ACCEPTED = 256;
+
+    private static final long RECENT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     /** The budget holds this many of the largest packets, however small the heap is. */
     private static final int MIN_BACKLOG_PACKETS = 4;
@@ -64,6 +68,8 @@ public final class QuorumPort {
     private final Map<QuorumLink, List<HostPort>> connecting = new LinkedHashMap<>();
 
     private int accepted;
+    private @Nullable String limitProblem;
+    private long limitProblemNanos;
 
     /**
      * Creates the port without listening.
@@ -137,6 +143,20 @@ public final class QuorumPort {
     /** Returns the results of the latest attempts to connect to the other servers. */
     public Contacts contacts() {
         return contacts;
+    }
+
+    /** Returns the explanation if a connection was recently closed because of this server's jute.maxbuffer. */
+    @Internal
+    public List<String> recentLimitProblems() {
+        return limitProblem != null && System.nanoTime() - limitProblemNanos < RECENT_NANOS
+                ? List.of(limitProblem)
+                : List.of();
+    }
+
+    private void limitExceeded(String text) {
+        limitProblem = text;
+        limitProblemNanos = System.nanoTime();
+        log.warn(text);
     }
 
     private ChannelInitializer<Channel> accepting(QuorumLink.Origin origin) {
@@ -335,6 +355,17 @@ public final class QuorumPort {
     }
 
     private QuorumLink link(LinkId id, QuorumLink.Origin origin) {
-        return new QuorumLink(id, origin, fieldLimit, protocolsOf(origin), events, links, touched, backlogs, book, log);
+        return new QuorumLink(
+                id,
+                origin,
+                fieldLimit,
+                this::limitExceeded,
+                protocolsOf(origin),
+                events,
+                links,
+                touched,
+                backlogs,
+                book,
+                log);
     }
 }

@@ -51,9 +51,9 @@ public final class WaitWatch {
     private final EventQueue events;
     private final Ways ways;
     private final Losses losses = new Losses();
+    private final List<Supplier<List<String>>> suspicions = new ArrayList<>();
 
     private @Nullable ScheduledFuture<?> alarm;
-    private Supplier<List<String>> suspicions = List::of;
     private long sinceNanos;
     /** The totals at the last warning or the first check. Null before, so that an ordinary failover reads no file. */
     private @Nullable CpuWait cpuBefore;
@@ -100,7 +100,7 @@ public final class WaitWatch {
     /** Adds the sentences of {@code source} to each warning, because they may be the cause. */
     @Internal
     public void mention(Supplier<List<String>> source) {
-        suspicions = source;
+        suspicions.add(source);
     }
 
     /** Starts the timer, because this server may have stopped serving. Does nothing if the timer is already running. */
@@ -217,7 +217,10 @@ public final class WaitWatch {
             String text = losses.areMany(System.nanoTime())
                     ? losses.headline(seconds()) + report.details()
                     : report.text(seconds(), hasServed);
-            text += suspicions.get().stream().map(each -> ". Check " + each).collect(Collectors.joining());
+            text += suspicions.stream()
+                    .flatMap(source -> source.get().stream())
+                    .map(each -> ". Possible cause: " + each)
+                    .collect(Collectors.joining());
             String hint = suggestsRecovery(report) ? ". If " + RECOVER_HINT : "";
             CpuWait cpu = CpuWait.ofThisThread();
             String starvation = cpuBefore == null ? "" : cpu.since(cpuBefore).advice();

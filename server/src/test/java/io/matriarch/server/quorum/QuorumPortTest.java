@@ -308,6 +308,10 @@ class QuorumPortTest {
                 .doesNotContain("malformed");
         assertThat(events.nextTrace().sentence())
                 .contains(what, "6000001 bytes", "jute.maxbuffer=1048575", "2097150", "on this server", "3000001");
+        assertThat(transport.loop().submit(quorum::recentLimitProblems).get())
+                .singleElement()
+                .asString()
+                .contains(what);
     }
 
     @Test

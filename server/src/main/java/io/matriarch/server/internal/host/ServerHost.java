@@ -266,6 +266,7 @@ public final class ServerHost implements CoreLoop.Owner {
         WaitWatch watch = new WaitWatch(transport.loop(), coreLoop::status, coreLoop::isTooSmall, coreLoop, ways);
         traces.addListener(watch::traced);
         warnings.register(watch::warnings);
+        watch.mention(quorum::recentLimitProblems);
         return watch;
     }
 
