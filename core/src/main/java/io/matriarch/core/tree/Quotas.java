@@ -1,5 +1,6 @@
 package io.matriarch.core.tree;
 
+import io.matriarch.core.table.AncestorFilter;
 import io.matriarch.wire.Bytes;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -23,6 +24,7 @@ public final class Quotas {
     /** The paths that have a quota. */
     private final Set<String> limited = new HashSet<>();
 
+    private final AncestorFilter limitedAncestors = new AncestorFilter();
     private final QuotaTotals limitTotals = new QuotaTotals();
     private final QuotaTotals usageTotals = new QuotaTotals();
 
@@ -55,10 +57,12 @@ public final class Quotas {
         if (limited.isEmpty()) {
             return null;
         }
-        for (int end = path.length(); end > 0; end = path.lastIndexOf('/', end - 1)) {
-            String prefix = path.substring(0, end);
-            if (limited.contains(prefix)) {
-                return prefix;
+        if (limited.contains(path)) {
+            return path;
+        }
+        for (String ancestor : limitedAncestors.ancestorsOf(path)) {
+            if (limited.contains(ancestor)) {
+                return ancestor;
             }
         }
         return null;
@@ -104,7 +108,7 @@ public final class Quotas {
     void created(String path, int bytes) {
         String limits = withQuota(path, LIMITS);
         if (limits != null && !limits.isEmpty()) {
-            limited.add(limits);
+            limit(limits);
         }
         String stats = withQuota(path, STATS);
         if (stats != null) {
@@ -114,11 +118,17 @@ public final class Quotas {
         updateTotals(path);
     }
 
+    private void limit(String path) {
+        if (limited.add(path)) {
+            limitedAncestors.add(path);
+        }
+    }
+
     /** Called after a znode with {@code bytes} of data is deleted. */
     void deleted(String path, int bytes) {
         String limits = withQuota(path, LIMITS);
-        if (limits != null) {
-            limited.remove(limits);
+        if (limits != null && limited.remove(limits)) {
+            limitedAncestors.remove(limits);
         }
         add(path, -bytes, -1);
         updateTotals(path);
@@ -174,7 +184,7 @@ public final class Quotas {
             // Compat: a limits znode that has children is ignored.
             String path = at.firstChild() == null ? withQuota(at.path(), LIMITS) : null;
             if (path != null && !path.isEmpty()) {
-                limited.add(path);
+                limit(path);
                 count(path);
             }
             updateShare(at.path());

@@ -1,6 +1,7 @@
 package io.matriarch.core.watch;
 
 import io.matriarch.core.port.LinkId;
+import io.matriarch.core.table.AncestorFilter;
 import io.matriarch.core.table.DenseSet;
 import io.matriarch.core.tree.HeapEstimate;
 import io.matriarch.core.tree.TreeListener;
@@ -151,11 +152,11 @@ public final class WatchTable implements TreeListener {
     private final WatchSink sink;
     private final Map<LinkId, Watcher> watchers = new HashMap<>();
     private final PathMap<WatchedPath> places = new PathMap<>();
+    private final AncestorFilter recursivePaths = new AncestorFilter();
     private final Random hashes = new Random(0);
     private final Queue<Watcher> closed = new ArrayDeque<>();
     private int count;
     private int lastHash;
-    private int recursiveCount;
     private int listedWatches;
     private int listedPaths;
     private int listedLinks;
@@ -415,15 +416,9 @@ public final class WatchTable implements TreeListener {
         }
         WatchEvent event = new WatchEvent(type, WatchEvent.SYNC_CONNECTED, path);
         match(path, DATA_EVENTS, event, acl, zxid);
-        if (recursiveCount == 0 || path.length() == 1) {
-            return;
+        for (String ancestor : recursivePaths.ancestorsOf(path)) {
+            match(ancestor, WatchKind.RECURSIVE.bit(), event, acl, zxid);
         }
-        int end = path.lastIndexOf('/');
-        while (end > 0) {
-            match(path.substring(0, end), WatchKind.RECURSIVE.bit(), event, acl, zxid);
-            end = path.lastIndexOf('/', end - 1);
-        }
-        match("/", WatchKind.RECURSIVE.bit(), event, acl, zxid);
     }
 
     private void childrenChanged(String path, List<Acl> parentAcl, long zxid) {
@@ -482,7 +477,14 @@ public final class WatchTable implements TreeListener {
             count += change;
             watch.watcher.count += change;
         }
-        recursiveCount += isRecursive(kinds) - isRecursive(watch.kinds);
+        int recursive = isRecursive(kinds) - isRecursive(watch.kinds);
+        if (recursive > 0) {
+            recursivePaths.add(watch.place.path);
+        } else if (recursive < 0) {
+            recursivePaths.remove(watch.place.path);
+        }
+        heapBytes += (long) recursive * AncestorFilter.PATH_BYTES;
+        watch.watcher.heapBytes += (long) recursive * AncestorFilter.PATH_BYTES;
         watch.watcher.lasting += Integer.signum(kinds & LASTING) - Integer.signum(watch.kinds & LASTING);
         watch.kinds = (byte) kinds;
     }

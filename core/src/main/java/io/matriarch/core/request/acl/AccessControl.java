@@ -8,9 +8,11 @@ import io.matriarch.wire.Acl;
 import io.matriarch.wire.Id;
 import io.matriarch.wire.Permission;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +27,11 @@ public final class AccessControl {
     static final String SUPER = "super";
 
     private static final String ANYONE = "anyone";
+
+    /** A client can choose entries with equal hash codes, with which a hash set would take quadratic time. */
+    private static final Comparator<Acl> ENTRY_ORDER = Comparator.comparingInt(Acl::perms)
+            .thenComparing(entry -> entry.id().scheme(), Comparator.nullsFirst(Comparator.naturalOrder()))
+            .thenComparing(entry -> entry.id().id(), Comparator.nullsFirst(Comparator.naturalOrder()));
 
     private final AclChecks checks;
     private final AclSchemes schemes;
@@ -74,8 +81,12 @@ public final class AccessControl {
         }
         List<Acl> fixed = new ArrayList<>(given.size());
         long expandedBytes = 0;
-        for (Acl entry : new LinkedHashSet<>(given)) {
+        Set<Acl> seen = new TreeSet<>(ENTRY_ORDER);
+        for (Acl entry : given) {
             Id id = entry.id();
+            if (!seen.add(entry)) {
+                continue;
+            }
             if (!AUTH.equals(id.scheme())) {
                 if (!isWellFormed(id)) {
                     return null;
