@@ -12,6 +12,7 @@ package io.matriarch.core.request;
  * @param unreadBytesInAll the total size of unread responses above which each connection gets one large response at a time
  * @param throttle the throttling settings of the operator
  * @param work the work that a connection may cause before other connections get a turn
+ * @param multiRead the limits on one multi-read
  */
 public record ClientQueueLimits(
         int queuedRequests,
@@ -21,7 +22,8 @@ public record ClientQueueLimits(
         int unreadBytes,
         long unreadBytesInAll,
         ThrottleRules throttle,
-        WorkBudget work) {
+        WorkBudget work,
+        MultiReadLimits multiRead) {
     public static final ClientQueueLimits DEFAULT =
             new ClientQueueLimits(1_000, 4 << 20, 10_000, 16L << 20, 2 << 20, 16L << 20);
 
@@ -41,7 +43,8 @@ public record ClientQueueLimits(
                 unreadBytes,
                 unreadBytesInAll,
                 ThrottleRules.DEFAULT,
-                WorkBudget.DEFAULT);
+                WorkBudget.DEFAULT,
+                MultiReadLimits.DEFAULT);
     }
 
     /** Returns a copy with the given total limit of outstanding requests and the given throttling settings. */
@@ -54,7 +57,8 @@ public record ClientQueueLimits(
                 unreadBytes,
                 unreadBytesInAll,
                 rules,
-                work);
+                work,
+                multiRead);
     }
 
     /** Returns a copy with the given work budget. */
@@ -67,6 +71,21 @@ public record ClientQueueLimits(
                 unreadBytes,
                 unreadBytesInAll,
                 throttle,
-                budget);
+                budget,
+                multiRead);
+    }
+
+    /** Returns a copy with the given limits on multi-reads. */
+    public ClientQueueLimits withMultiRead(MultiReadLimits limits) {
+        return new ClientQueueLimits(
+                queuedRequests,
+                queuedBytes,
+                queuedRequestsInAll,
+                queuedBytesInAll,
+                unreadBytes,
+                unreadBytesInAll,
+                throttle,
+                work,
+                limits);
     }
 }

@@ -5,6 +5,7 @@ import static io.matriarch.server.config.Key.Source.JVM_OPTION;
 
 import io.matriarch.core.database.MemoryBudget;
 import io.matriarch.core.request.AclChecks;
+import io.matriarch.core.request.MultiReadLimits;
 import io.matriarch.core.request.ZnodeConfig;
 import io.matriarch.server.config.Key.Feature;
 import io.matriarch.server.internal.Internal;
@@ -58,6 +59,19 @@ public final class ZnodeKeys {
             .doc("This limits the size of a request. Use the same value on every server and client. A transaction"
                     + " can be twice as large, up to 64 MiB.")
             .explain("the request size limit is {} bytes; use the same -Djute.maxbuffer on all servers and clients");
+
+    public static final Key<Integer> MULTI_READ_OPS = SECTION.integer("multiRead.maxOps", 0, "operations")
+            .sinceZooKeeper3(9)
+            .protective()
+            .doc("The server rejects a multi-read with more operations. 0 disables the limit.")
+            .explain("a multi-read can have at most {} operations", "a multi-read can have any number of operations");
+
+    public static final Key<Integer> MULTI_READ_BYTES = SECTION.integer(
+                    "multiRead.maxResponseBytes", MultiReadLimits.DEFAULT.maxBytes(), "bytes")
+            .sinceZooKeeper3(9)
+            .protective()
+            .doc("The server rejects a multi-read whose data and lists are larger. With 0, the limit is 1 GiB.")
+            .explain("a multi-read can return at most {} bytes", "a multi-read can return at most 1 GiB");
 
     static final Section EXPIRY = new Section("Container and TTL znodes", Feature.ALWAYS);
 

@@ -6,6 +6,7 @@ import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.port.LogLimiter;
 import io.matriarch.core.port.Now;
 import io.matriarch.core.port.TraceEvent;
+import io.matriarch.core.request.read.ReadLimit;
 import io.matriarch.core.request.read.ReadWork;
 import io.matriarch.wire.client.KeeperRequest;
 import io.matriarch.wire.client.OpCode;
@@ -72,8 +73,8 @@ public final class RefusalLog {
                 "refused the client at " + address + ": " + reason + "; " + cause.advice + cause.zooKeeperPhrase());
     }
 
-    /** Logs a read that fails because its response would exceed {@code limitBytes}. */
-    public void tooLarge(Now now, QueuedRequest read, long limitBytes) {
+    /** Logs a read that fails because it would exceed {@code limit}. */
+    public void tooLarge(Now now, QueuedRequest read, ReadLimit limit) {
         String path = read.request() instanceof Request.GetChildren list ? " " + list.path() : "";
         overload.add(
                 Overload.RESPONSE_TOO_LARGE,
@@ -82,12 +83,18 @@ public final class RefusalLog {
                 out,
                 () -> "Rejecting " + OpCode.name(read.opcode())
                         + path.substring(0, Math.min(path.length(), MAX_PATH_CHARS))
-                        + " of " + describe(read.link()) + " with BadArguments: it exceeds the limit of " + limitBytes
-                        + " bytes for one response"
-                        + (KeeperRequest.isExtension(read.request())
-                                ? ", or lists more than " + ReadWork.MAX_VISITED_ZNODES + " descendants"
-                                : "")
-                        + "; " + Cause.LARGE_RESPONSE.advice);
+                        + " of " + describe(read.link()) + " with BadArguments: it exceeds " + describe(limit, read));
+    }
+
+    private static String describe(ReadLimit limit, QueuedRequest read) {
+        if (!limit.setting().isEmpty()) {
+            return limit.setting() + "=" + limit.value() + "; read less at a time, or raise that setting";
+        }
+        return "the limit of " + limit.value() + " bytes for one response"
+                + (KeeperRequest.isExtension(read.request())
+                        ? ", or lists more than " + ReadWork.MAX_VISITED_ZNODES + " descendants"
+                        : "")
+                + "; " + Cause.LARGE_RESPONSE.advice;
     }
 
     /** Logs a connection that is closed to free memory. */

@@ -2,8 +2,9 @@ package io.matriarch.core.request.keeper;
 
 import io.matriarch.core.database.Database;
 import io.matriarch.core.port.LinkId;
-import io.matriarch.core.request.flow.ReplySize;
+import io.matriarch.core.request.read.MultiReadSize;
 import io.matriarch.core.request.read.ReadHandler;
+import io.matriarch.core.request.read.ReadLimit;
 import io.matriarch.core.request.read.ReadWork;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.Znode;
@@ -34,6 +35,8 @@ public final class KeeperReads {
     /** The version that makes clients older than the flags use filtered lists and multi-reads. */
     private static final Bytes API_VERSION = Bytes.utf8("2");
 
+    private static final ReadLimit MAX_LIST = ReadLimit.ofBytes(64L << 20);
+
     private final KeeperService keeper;
     private final DataTree tree;
     private final WatchTable watches;
@@ -41,7 +44,6 @@ public final class KeeperReads {
     private final int xid;
     private final ReadHandler standard;
     private final ReadWork work;
-    private long bytesLeft;
     private @Nullable KeeperListings listings;
 
     /** The results of a multi-read so far, or null for a single read. */
@@ -65,7 +67,6 @@ public final class KeeperReads {
         this.client = client;
         this.xid = xid;
         this.standard = standard;
-        this.bytesLeft = Math.min(ReadHandler.MAX_MULTI_READ_BYTES, work.maxBytes());
     }
 
     /** Whether this class answers {@code read} on a server that has the setting. */
@@ -91,17 +92,22 @@ public final class KeeperReads {
             client.observe(read, reply.err());
         }
         watch(read, reply.err());
-        limitRest();
+        work.limitRest(MAX_LIST, 0);
         return reply;
     }
 
     private Reply multiRead(List<Request> ops) {
+        MultiReadSize size = work.multiRead();
+        ReadLimit exceeded = size.exceededBy(ops.size());
+        if (exceeded != null) {
+            return failed(work.tooLarge(exceeded));
+        }
         results = new ArrayList<>(ops.size());
         for (Request op : ops) {
             Reply part = evaluate(op);
-            bytesLeft -= Math.max(ReplySize.of(part), ReplySize.RESULT_BYTES + ReplySize.heapBytes(part.body()));
-            if (bytesLeft < 0) {
-                return failed(work.tooLarge(Math.min(ReadHandler.MAX_MULTI_READ_BYTES, work.maxBytes())));
+            exceeded = size.add(part.body());
+            if (exceeded != null) {
+                return failed(work.tooLarge(exceeded));
             }
             results.add(resultOf(op.opcode() == OpCode.FILTERED_LIST ? OpCode.GET_CHILDREN2 : op.opcode(), part));
         }
@@ -109,7 +115,7 @@ public final class KeeperReads {
             watch(ops.get(i), results.get(i).err());
         }
         work.spend(ops.size());
-        limitRest();
+        size.limitRest();
         return done(new Response.MultiResults(results));
     }
 
@@ -117,10 +123,6 @@ public final class KeeperReads {
         return part.err() == ErrorCode.OK || client.isKeeperClient()
                 ? new OpResult(type, part.err(), part.body())
                 : OpResult.failed(part.err());
-    }
-
-    private void limitRest() {
-        work.limitRest(bytesLeft);
     }
 
     /** Sets a watch. A new one is removed again if the sliced part of the request fails. */

@@ -4,7 +4,6 @@ import io.matriarch.core.database.Database;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.request.WorkBudget;
 import io.matriarch.core.request.acl.AccessControl;
-import io.matriarch.core.request.flow.ReplySize;
 import io.matriarch.core.request.flow.SharedBuffers;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.TreeView;
@@ -36,9 +35,6 @@ import org.jspecify.annotations.Nullable;
 public final class ReadHandler {
     private static final int PERSISTENT_MODE = 0;
     private static final int RECURSIVE_MODE = 1;
-    /** A small multi-read can request the same 1 MB znode thousands of times. No client accepts a response above this size. */
-    public static final long MAX_MULTI_READ_BYTES = 64L << 20;
-
     /** A partial list ends after this size, well below the limit of clients. */
     static final int PARTIAL_LISTING_BYTES = 128 << 10;
 
@@ -185,7 +181,7 @@ public final class ReadHandler {
             long bytes = tree.childNamesBytes(node);
             if (bytes > work.maxBytes()) {
                 // Deviation: ZooKeeper builds a response of any size.
-                return failed(work.tooLarge(work.maxBytes()));
+                return failed(work.tooLarge(work.heapLimit()));
             }
             names = list(request.path(), node, bytes, watch);
         }
@@ -277,9 +273,12 @@ public final class ReadHandler {
     }
 
     private Outcome multiRead(Request.MultiRead request) {
+        MultiReadSize size = work.multiRead();
+        ReadLimit exceeded = size.exceededBy(request.ops().size());
+        if (exceeded != null) {
+            return failed(work.tooLarge(exceeded));
+        }
         List<OpResult> results = new ArrayList<>(request.ops().size());
-        long bytes = 0;
-        long heapBytes = 0;
         for (Request op : request.ops()) {
             Outcome outcome = op instanceof Request.GetData get
                     ? getData(get.path(), false)
@@ -288,14 +287,13 @@ public final class ReadHandler {
                     outcome.err == ErrorCode.OK
                             ? new OpResult(op.opcode(), 0, outcome.body)
                             : OpResult.failed(outcome.err));
-            bytes += ReplySize.of(outcome.body);
-            heapBytes += ReplySize.RESULT_BYTES + ReplySize.heapBytes(outcome.body);
-            if (bytes > MAX_MULTI_READ_BYTES || heapBytes > work.maxBytes()) {
-                return failed(work.tooLarge(bytes > MAX_MULTI_READ_BYTES ? MAX_MULTI_READ_BYTES : work.maxBytes()));
+            exceeded = size.add(outcome.body);
+            if (exceeded != null) {
+                return failed(work.tooLarge(exceeded));
             }
         }
         work.spend(results.size());
-        work.limitRest(Math.min(MAX_MULTI_READ_BYTES - bytes, work.maxBytes() - heapBytes));
+        size.limitRest();
         return done(new Response.MultiResults(results));
     }
 

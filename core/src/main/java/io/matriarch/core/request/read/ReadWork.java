@@ -1,6 +1,7 @@
 package io.matriarch.core.request.read;
 
 import io.matriarch.core.port.LinkId;
+import io.matriarch.core.request.MultiReadLimits;
 import io.matriarch.core.request.flow.ConnectionOutput;
 import io.matriarch.core.request.flow.SendWindow;
 import io.matriarch.core.request.flow.SharedBuffers;
@@ -9,7 +10,7 @@ import io.matriarch.core.watch.WatchKind;
 import io.matriarch.core.watch.WatchTable;
 import io.matriarch.wire.client.ErrorCode;
 import io.matriarch.wire.client.Reply;
-import java.util.function.LongConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The work of one read request: what its first step has done, and what is left for later steps. */
@@ -21,11 +22,14 @@ public final class ReadWork {
     private final SendWindow window;
     private final ConnectionOutput output;
     private final Sequence sequence;
+    private final MultiReadLimits multiRead;
     private final int number;
     private long spentUnits;
 
-    /** The limit that the first step found exceeded, or -1. */
-    private long exceededBytes = -1;
+    /** The limit that the first step found exceeded. */
+    private @Nullable ReadLimit exceeded;
+    /** The limit that leaves the fewest bytes to {@link #rest}; null for the heap's. */
+    private @Nullable ReadLimit restLimit;
 
     private @Nullable SlicedRead rest;
 
@@ -34,7 +38,9 @@ public final class ReadWork {
         private int last;
     }
 
-    public ReadWork(DataTree tree, SendWindow window, ConnectionOutput output, Sequence sequence) {
+    public ReadWork(
+            DataTree tree, SendWindow window, ConnectionOutput output, Sequence sequence, MultiReadLimits multiRead) {
+        this.multiRead = multiRead;
         this.tree = tree;
         this.window = window;
         this.output = output;
@@ -60,10 +66,20 @@ public final class ReadWork {
         return window.memory().shared();
     }
 
-    /** Records that the response would exceed a limit, and returns the error code for that. */
-    public int tooLarge(long limitBytes) {
-        exceededBytes = limitBytes;
+    /** Returns {@link #maxBytes} as a limit. */
+    public ReadLimit heapLimit() {
+        return ReadLimit.ofBytes(maxBytes());
+    }
+
+    /** Records that the read would exceed a limit, and returns the error code for that. */
+    public int tooLarge(ReadLimit limit) {
+        exceeded = limit;
         return ErrorCode.BAD_ARGUMENTS;
+    }
+
+    /** Starts counting a multi-read against its limits. */
+    public MultiReadSize multiRead() {
+        return new MultiReadSize(this, multiRead);
     }
 
     public void spend(int units) {
@@ -86,10 +102,11 @@ public final class ReadWork {
         }
     }
 
-    /** Limits the bytes that the sliced part, if there is one, may add to the response. */
-    public void limitRest(long maxBytes) {
-        if (rest != null) {
-            rest.limitTo(maxBytes);
+    /** Leaves the sliced part, if there is one, what remains of {@code limit} after {@code usedBytes}. */
+    public void limitRest(ReadLimit limit, long usedBytes) {
+        if (rest != null && limit.value() - usedBytes < rest.maxBytes()) {
+            rest.limitTo(limit.value() - usedBytes);
+            restLimit = limit;
         }
     }
 
@@ -103,12 +120,12 @@ public final class ReadWork {
      *
      * @param rejected receives the limit if the response is too large, now or later
      */
-    public @Nullable SlicedRead end(Reply reply, LongConsumer rejected) {
-        if (exceededBytes >= 0) {
-            rejected.accept(exceededBytes);
+    public @Nullable SlicedRead end(Reply reply, Consumer<ReadLimit> rejected) {
+        if (exceeded != null) {
+            rejected.accept(exceeded);
         } else if (rest != null) {
-            long limitBytes = rest.maxBytes();
-            rest.ifTooLarge(() -> rejected.accept(limitBytes));
+            ReadLimit limit = restLimit == null ? heapLimit() : restLimit;
+            rest.ifTooLarge(() -> rejected.accept(limit));
         }
         window.turns().charge(output, spentUnits);
         if (rest != null && reply.err() != ErrorCode.OK) {

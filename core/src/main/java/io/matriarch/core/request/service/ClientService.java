@@ -107,7 +107,14 @@ public final class ClientService {
         WriterReports writers = new WriterReports(config.reportsWriters(), access, database, out);
         AuditTrail audit = new AuditTrail(config.isAudited(), watches, writers, out);
         RequestForwarder forwarder = new RequestForwarder(serving, sessions, audit);
-        Responder responder = new Responder(database, watches, access, keeper, connections, output);
+        Responder responder = new Responder(
+                database,
+                watches,
+                access,
+                keeper,
+                connections,
+                output,
+                config.bounds().multiRead());
         RequestPipeline pipeline = new RequestPipeline(
                 database,
                 serving,

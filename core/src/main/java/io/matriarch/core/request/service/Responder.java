@@ -2,6 +2,7 @@ package io.matriarch.core.request.service;
 
 import io.matriarch.core.database.Database;
 import io.matriarch.core.port.Now;
+import io.matriarch.core.request.MultiReadLimits;
 import io.matriarch.core.request.acl.AccessControl;
 import io.matriarch.core.request.connection.ClientConnection;
 import io.matriarch.core.request.connection.ClientConnections;
@@ -37,6 +38,7 @@ final class Responder {
     private final ClientConnections connections;
     private final ClientOutput output;
     private final SendWindow window;
+    private final MultiReadLimits multiRead;
 
     Responder(
             Database database,
@@ -44,7 +46,9 @@ final class Responder {
             AccessControl access,
             KeeperService keeper,
             ClientConnections connections,
-            ClientOutput output) {
+            ClientOutput output,
+            MultiReadLimits multiRead) {
+        this.multiRead = multiRead;
         this.database = database;
         this.watches = watches;
         this.access = access;
@@ -113,9 +117,10 @@ final class Responder {
                     database.tree(),
                     window,
                     request.link().output(),
-                    request.link().readSequence());
+                    request.link().readSequence(),
+                    multiRead);
             reply = read(request, work);
-            rest = work.end(reply, limitBytes -> connections.refusals().tooLarge(now, request, limitBytes));
+            rest = work.end(reply, limit -> connections.refusals().tooLarge(now, request, limit));
         } else if (reply.zxid() > 0 && (request.isSync() || !request.isForwarded())) {
             // The reply may predate an earlier write. Update its zxid, because a client must never see zxids decrease.
             reply = new Reply(reply.xid(), lastApplied(), reply.err(), reply.body());

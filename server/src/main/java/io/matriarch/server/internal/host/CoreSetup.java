@@ -5,12 +5,14 @@ import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.quorum.ReconfigRules;
 import io.matriarch.core.request.ClientQueueLimits;
 import io.matriarch.core.request.ClientServiceConfig;
+import io.matriarch.core.request.MultiReadLimits;
 import io.matriarch.core.session.LocalSessions;
 import io.matriarch.core.session.SessionRules;
 import io.matriarch.core.zab.Limits;
 import io.matriarch.server.config.AuditKeys;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.config.SyncKeys;
+import io.matriarch.server.config.ZnodeKeys;
 import org.jspecify.annotations.Nullable;
 
 /** Derives the core's configuration from the server's configuration. */
@@ -51,11 +53,14 @@ public final class CoreSetup {
                 .withHandshakeMillis(config.floods().sessionlessTimeoutMillis())
                 .withAudit(config.isAudited())
                 .withWriterReports(config.get(AuditKeys.SESSION_RECORD_SIZE) > 0)
-                .withBounds(ClientQueueLimits.DEFAULT.withThrottle(
-                        config.floods()
-                                .outstandingRequests(
-                                        configuration.participants().size()),
-                        config.floods().requests()))
+                .withBounds(ClientQueueLimits.DEFAULT
+                        .withThrottle(
+                                config.floods()
+                                        .outstandingRequests(
+                                                configuration.participants().size()),
+                                config.floods().requests())
+                        .withMultiRead(MultiReadLimits.of(
+                                config.get(ZnodeKeys.MULTI_READ_OPS), config.get(ZnodeKeys.MULTI_READ_BYTES))))
                 // Compat: a standalone ZooKeeper server has no local or read-only sessions either.
                 .withSessions(
                         config.isStandalone() ? SessionRules.DEFAULT : config.sessionRules(),
