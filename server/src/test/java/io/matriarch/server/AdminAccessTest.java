@@ -38,6 +38,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The admin port never gives a caller more than the client port would (SURFACE-4). */
 @Timeout(60)
@@ -122,7 +124,7 @@ class AdminAccessTest {
         HttpRequest.Builder request =
                 HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.adminPort() + path));
         if (forwardedFor != null) {
-            request.header("X-Forwarded-For", forwardedFor);
+            forwardedFor.lines().forEach(line -> request.header("X-Forwarded-For", line));
         }
         return authorization == null ? request : request.header("Authorization", authorization);
     }
@@ -399,6 +401,20 @@ class AdminAccessTest {
         assertThat(status("snapshot", "ip")).isEqualTo(403);
         server.kill();
         start(BEHIND_PROXY);
+        assertThat(status("snapshot", "ip")).isEqualTo(200);
+    }
+
+    /** A proxy appends to the client's header, or adds a header of its own. */
+    @ParameterizedTest
+    @ValueSource(strings = {", ", "\n"})
+    void onlyTheAddressThatTheProxyAddedCounts(String separator) throws Exception {
+        start(BEHIND_PROXY);
+        Acl office = new Acl(Permission.ALL, new Id("ip", "192.0.2.0/24"));
+        connect("owner").ask(new Request.SetAcl("/", List.of(office), -1));
+
+        forwardedFor = "192.0.2.7" + separator + "198.51.100.7";
+        assertThat(status("snapshot", "ip")).isEqualTo(403);
+        forwardedFor = "198.51.100.7" + separator + "192.0.2.7";
         assertThat(status("snapshot", "ip")).isEqualTo(200);
     }
 

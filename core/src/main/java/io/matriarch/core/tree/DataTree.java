@@ -159,6 +159,11 @@ public final class DataTree {
         return find(path, path.length());
     }
 
+    /** Returns the znode at this path, or else its nearest ancestor that exists. Takes time linear in the length of the path. */
+    public Znode nearest(String path) {
+        return index.nearest(root, path);
+    }
+
     /** The znode whose path is the first {@code end} characters of {@code path}. */
     @Nullable
     Znode find(String path, int end) {
@@ -235,6 +240,11 @@ public final class DataTree {
     /** The size of the names of a znode's children in a response. Takes constant time. */
     public long childNamesBytes(Znode parent) {
         return listingSizes.of(parent);
+    }
+
+    /** Returns the znodes with a large list of children, in no particular order. Every list of 32 KB or more is included. */
+    public Stream<Znode> largeParents() {
+        return listingSizes.large();
     }
 
     /** The size of the paths of a session's ephemeral znodes in a response. Takes constant time. */

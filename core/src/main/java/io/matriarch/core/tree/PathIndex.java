@@ -72,6 +72,35 @@ final class PathIndex {
         return null;
     }
 
+    /** Returns the znode at {@code path}, or else its nearest ancestor that exists, in one pass over the path. */
+    Znode nearest(Znode root, String path) {
+        Znode found = root;
+        int unmixed = EMPTY;
+        for (int slash = 0; slash < path.length() && path.charAt(slash) == '/'; ) {
+            int next = path.indexOf('/', slash + 1);
+            int end = next < 0 ? path.length() : next;
+            unmixed = unmixed(unmixed, path, slash, end);
+            Znode child = childOf(found, mixed(unmixed), path, slash + 1, end);
+            if (child == null) {
+                break;
+            }
+            found = child;
+            slash = end;
+        }
+        return found;
+    }
+
+    private @Nullable Znode childOf(Znode parent, int hash, String path, int start, int end) {
+        HashSlots<Znode> shard = shards.get(shardOf(hash));
+        for (int slot = shard.first(hash); slot >= 0; slot = shard.next(slot)) {
+            Znode node = shard.at(slot);
+            if (node.parent == parent && ZnodeContent.isNameIn(node.content, path, start, end)) {
+                return node;
+            }
+        }
+        return null;
+    }
+
     void add(Znode node, String path) {
         int hash = hash(path, path.length());
         shards.get(shardOf(hash)).add(hash, node);

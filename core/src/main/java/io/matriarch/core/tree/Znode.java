@@ -91,6 +91,11 @@ public final class Znode {
         }
     }
 
+    /** The parent; null for the root. */
+    public @Nullable Znode parent() {
+        return parent;
+    }
+
     /** The last element of the path. */
     public String name() {
         return ZnodeContent.name(content);

@@ -12,9 +12,7 @@ import io.matriarch.wire.Acl;
 import io.matriarch.wire.Id;
 import io.matriarch.wire.Permission;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -57,15 +55,18 @@ final class AdminCaller {
         this.isLocal = isLocal;
     }
 
-    /** Returns the sender of {@code request}, identified only by its certificate. Compat: a trusted proxy may set X-Forwarded-For. */
+    /**
+     * Returns the sender of {@code request}, identified only by its certificate. Compat: a trusted proxy may set X-Forwarded-For. Only the
+     * last address counts, because the sender chooses all others.
+     */
     static AdminCaller at(ServerConfig config, HttpRequest request) {
-        String forwarded = config.admin().isForwardedTrusted() ? request.header("X-Forwarded-For") : null;
+        String forwarded = config.admin().isForwardedTrusted() ? request.lastHeader("X-Forwarded-For") : null;
         boolean isPeerLocal = request.remote().getAddress().isLoopbackAddress();
         if (forwarded == null) {
             return new AdminCaller(config, request.remote().getAddress().getHostAddress(), isPeerLocal)
                     .with(request.identities());
         }
-        String address = forwarded.split(",", 2)[0].strip();
+        String address = forwarded.substring(forwarded.lastIndexOf(',') + 1).strip();
         return new AdminCaller(config, address, isPeerLocal && isLoopback(address));
     }
 
@@ -232,27 +233,16 @@ final class AdminCaller {
         } else if (!tree.aclRestrictions().hasUnreadable()) {
             return path -> true;
         }
-        Map<String, Boolean> parents = new HashMap<>();
-        return path ->
-                mayRead(tree, path) && parents.computeIfAbsent(parentOf(path), parent -> mayReadUpToRoot(tree, parent));
+        return path -> mayReadUpToRoot(tree.nearest(path));
     }
 
-    private boolean mayReadUpToRoot(DataTree tree, String path) {
-        for (String at = path; !at.isEmpty(); at = parentOf(at)) {
-            if (!mayRead(tree, at)) {
+    private boolean mayReadUpToRoot(Znode node) {
+        for (Znode at = node; at != null; at = at.parent()) {
+            if (!has(Permission.READ, at.acl())) {
                 return false;
             }
         }
-        return mayRead(tree, "/");
-    }
-
-    private boolean mayRead(DataTree tree, String path) {
-        Znode node = tree.find(path);
-        return node == null || has(Permission.READ, node.acl());
-    }
-
-    private static String parentOf(String path) {
-        return path.substring(0, Math.max(0, path.lastIndexOf('/')));
+        return true;
     }
 
     private static List<Acl> aclOf(DataTree tree, String reservedPath) {

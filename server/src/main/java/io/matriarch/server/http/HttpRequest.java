@@ -81,6 +81,13 @@ public final class HttpRequest {
         return headers.get(name);
     }
 
+    /** Returns the last value of a header, or null if it is absent. The name is case-insensitive. */
+    @Internal
+    public @Nullable String lastHeader(String name) {
+        List<String> values = headers.getAll(name);
+        return values.isEmpty() ? null : values.get(values.size() - 1);
+    }
+
     /** Returns the client's address. */
     public InetSocketAddress remote() {
         return remote;
