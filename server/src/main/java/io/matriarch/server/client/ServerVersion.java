@@ -6,7 +6,7 @@ import io.matriarch.server.metrics.ProcessInfo;
 public final class ServerVersion {
     private ServerVersion() {}
 
-    /** Returns the version, for example {@code 3.9.5-matriarch-0.2.0-COMMIT, built on 2027-01-05 14:30 UTC}. */
+    /** Returns the version, for example {@code 3.9.7-matriarch-0.2.0-COMMIT, built on 2027-01-05 14:30 UTC}. */
     public static String text() {
         return ProcessInfo.version();
     }

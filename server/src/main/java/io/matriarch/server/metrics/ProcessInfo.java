@@ -11,7 +11,7 @@ import java.util.Objects;
 @Internal
 public final class ProcessInfo {
     /** Compat: the ZooKeeper release whose protocol and file formats this server implements. Tools expect three numbers. */
-    private static final String COMPATIBLE_WITH = "3.9.5";
+    private static final String COMPATIBLE_WITH = "3.9.7";
 
     private static final String VERSION = versionOf(BuildInfo.CURRENT);
 
@@ -36,7 +36,7 @@ public final class ProcessInfo {
 
     private ProcessInfo() {}
 
-    /** Returns the version, for example {@code 3.9.5-matriarch-0.2.0-COMMIT, built on 2027-01-05 14:30 UTC}. */
+    /** Returns the version, for example {@code 3.9.7-matriarch-0.2.0-COMMIT, built on 2027-01-05 14:30 UTC}. */
     public static String version() {
         return VERSION;
     }

@@ -25,9 +25,9 @@ class VersionStringTest {
     void commitAndDate_areWhereZooKeeperHasThem() {
         assertThat(builds().stream().map(ProcessInfo::versionOf))
                 .containsExactly(
-                        "3.9.5-matriarch-1.2.3-rc.1-" + COMMIT + ", built on 2027-01-05 14:30 UTC",
-                        "3.9.5-matriarch-1.2.3-SNAPSHOT-" + COMMIT + "-modified, built on 2027-01-05 14:30 UTC",
-                        "3.9.5-matriarch-1.2.3-unknown, built on 1970-01-01 00:00 UTC");
+                        "3.9.7-matriarch-1.2.3-rc.1-" + COMMIT + ", built on 2027-01-05 14:30 UTC",
+                        "3.9.7-matriarch-1.2.3-SNAPSHOT-" + COMMIT + "-modified, built on 2027-01-05 14:30 UTC",
+                        "3.9.7-matriarch-1.2.3-unknown, built on 1970-01-01 00:00 UTC");
     }
 
     @ParameterizedTest
