@@ -188,6 +188,21 @@ tests:
           - {labels: '{alertname="ZooKeeperMemory",severity="warning",job="zk",instance="a",area="heap"}', value: 1}
       - {expr: *firing, eval_time: 70m, exp_samples: []}
 
+  - name: a large list of children
+    interval: 1m
+    input_series:
+      - {series: 'up{job="zk",instance="a"}', values: 1x70}
+      - {series: 'znode_count{job="zk",instance="a"}', values: 5x70}
+      - {series: 'matriarch_child_list_limit_bytes{job="zk",instance="a"}', values: 1048575x70}
+      - {series: 'matriarch_child_list_max_bytes{job="zk",instance="a"}', values: 520000x9 530000x19 520000x40}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 9m, exp_samples: []}
+      - expr: *firing
+        eval_time: 29m
+        exp_samples:
+          - {labels: '{alertname="ZooKeeperChildListLarge",severity="warning",job="zk"}', value: 1}
+      - {expr: *firing, eval_time: 70m, exp_samples: []}
+
   - name: a high sequence counter
     interval: 1m
     input_series:

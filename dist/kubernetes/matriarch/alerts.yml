@@ -183,6 +183,17 @@ groups:
           summary: "{{ or $labels.ensemble $labels.app_kubernetes_io_instance $labels.job }} has a znode under which sequential
             creates fail; see docs/guide/operations.md"
 
+      - alert: ZooKeeperChildListLarge
+        expr: >-
+          max by (cluster, job, namespace, kubernetes_namespace, app_kubernetes_io_instance, ensemble) (
+            matriarch_child_list_max_bytes / matriarch_child_list_limit_bytes
+          ) >= 0.5
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ or $labels.ensemble $labels.app_kubernetes_io_instance $labels.job }} has a list of children at
+            {{ $value | humanizePercentage }} of jute.maxbuffer; matriarch status names the znode"
+
       - alert: ZooKeeperDifferentData
         expr: increase(digest_mismatches_count[10m]) > 0
         labels: {severity: critical}

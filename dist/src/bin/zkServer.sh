@@ -93,7 +93,11 @@ find_member_port() {
         echo "Client port not found in the server configs"
         return
     fi
-    client=${client##*;}
+    client=${client#*;}
+    case $client in
+    \;*) client=${client#;} ssl=true ;;
+    *) client=${client%%;*} ;;
+    esac
     port=${client##*:}
     [ "$port" = "$client" ] || host=${client%:*}
 }

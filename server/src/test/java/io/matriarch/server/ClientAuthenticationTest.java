@@ -67,6 +67,15 @@ class ClientAuthenticationTest {
     }
 
     @Test
+    void fipsModeRefusesPasswords_andSaysSo() throws Exception {
+        start("fips-mode=true\n");
+
+        assertThat(login("old")).isNotEqualTo(KeeperState.SaslAuthenticated);
+        assertThat(server.config().warnings())
+                .anyMatch(text -> text.contains("fips-mode") && text.contains("DIGEST-MD5"));
+    }
+
+    @Test
     void ensembleNamesAreCounted() throws Exception {
         start("authProvider.1=" + CLASSES + "EnsembleAuthenticationProvider\nensembleAuthName=east\n");
         ZKClientConfig settings = new ZKClientConfig();

@@ -15,20 +15,24 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.zip.Adler32;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Metrics and warnings for quotas and sequence counters. */
+/** Quotas, sequence counters, lists of children and multi-reads near their limits. */
 @Timeout(30)
 @VerifyTier
 class TreeLimitsTest {
@@ -110,8 +114,69 @@ class TreeLimitsTest {
         assertThat(word("peer")).doesNotContain("sequence counter");
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {2, 60, 600})
+    void aListOfChildrenIsReportedFromHalfOfTheLimit(int children) throws Exception {
+        start();
+        int half = (ServerConfig.DEFAULT_JUTE_MAX_BUFFER + 1) / 2;
+        String name = "/q/" + "n".repeat(half / children - Integer.BYTES - 11);
+        create("/q", "");
+        for (int i = 0; i < children; i++) {
+            client.create(name, null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL);
+        }
+        assertThat(word("peer")).doesNotContain("jute.maxbuffer");
+
+        String last = "/q/" + "x".repeat(2 * children);
+        create(last, "");
+        int listBytes = client.getChildren("/q", false).stream()
+                .mapToInt(child -> Integer.BYTES + child.length())
+                .sum();
+        assertThat(warnings.take()).contains("children of /q ", "50%", "jute.maxbuffer", "1048575");
+        assertThat(word("peer")).contains("children of /q ");
+        assertThat(mntr("child_list"))
+                .containsExactlyInAnyOrder(
+                        "zk_matriarch_child_list_max_bytes\t" + listBytes,
+                        "zk_matriarch_child_list_limit_bytes\t1048575");
+
+        client.delete(last, -1);
+        assertThat(word("peer")).doesNotContain("jute.maxbuffer");
+    }
+
+    /** The sizes are counted as in ZooKeeper 3.9.7: the data, and each name with its length. */
+    @Test
+    void aMultiReadIsLimitedExactly() throws Exception {
+        start("multiRead.maxOps=3\nmultiRead.maxResponseBytes=20\n");
+        create("/ten", "0123456789");
+        create("/ten/sixsix", "1");
+        Op data = Op.getData("/ten");
+        Op list = Op.getChildren("/ten");
+        Op missing = Op.getData("/missing");
+
+        assertThat(client.multi(List.of(data, list, missing))).hasSize(3);
+        assertThatThrownBy(() -> client.multi(List.of(data, list, Op.getData("/ten/sixsix"))))
+                .isInstanceOf(KeeperException.BadArgumentsException.class);
+        assertThat(warnings.take()).contains("multiRead.maxResponseBytes=20");
+        assertThatThrownBy(() -> client.multi(Collections.nCopies(4, missing)))
+                .isInstanceOf(KeeperException.BadArgumentsException.class);
+    }
+
+    @Test
+    void theLogNamesTheLimitOfOperations() throws Exception {
+        start("multiRead.maxOps=1\nmultiRead.maxResponseBytes=0\n");
+        create("/a", "data");
+
+        assertThat(client.multi(List.of(Op.getData("/a")))).hasSize(1);
+        assertThatThrownBy(() -> client.multi(Collections.nCopies(2, Op.getData("/a"))))
+                .isInstanceOf(KeeperException.BadArgumentsException.class);
+        assertThat(warnings.take()).contains("multiRead.maxOps=1");
+    }
+
     private void start() throws Exception {
-        Path file = Files.writeString(dir.resolve("zoo.cfg"), "dataDir=" + dir + """
+        start("");
+    }
+
+    private void start(String lines) throws Exception {
+        Path file = Files.writeString(dir.resolve("zoo.cfg"), lines + "dataDir=" + dir + """
 
                 clientPortAddress=127.0.0.1
                 clientPort=0
@@ -121,7 +186,8 @@ class TreeLimitsTest {
                 forceSync=no
                 """);
         server = MatriarchServer.start(ServerConfig.load(file), event -> {
-            if (event instanceof TraceEvent.Warning warning && warning.text().contains("sequence")) {
+            if (event instanceof TraceEvent.Warning warning
+                    && warning.text().matches(".*(sequence|children|multiRead\\.max.*=).*")) {
                 warnings.add(warning.text());
             }
         });

@@ -186,7 +186,8 @@ public final class ConfigurationFiles {
         }
         Member own = committed.member(self);
         boolean holdsClientPort = own != null && own.client() != null;
-        String text = zooCfg.withDynamicFile(dynamicFile, listensOnAll, holdsClientPort);
+        boolean holdsSecurePort = own != null && own.secureClient() != null;
+        String text = zooCfg.withDynamicFile(dynamicFile, listensOnAll, holdsClientPort, holdsSecurePort);
         Bytes after = Bytes.wrap(StaticConfigFile.escaped(text).getBytes(StandardCharsets.ISO_8859_1));
         if (!after.equals(before)) {
             files.forceDirectory(directory);

@@ -77,15 +77,17 @@ final class StaticConfigFile {
      * Returns the text with a reference to {@code dynamicFile} and without the settings that moved there. If {@code listensOnAll}, sets
      * {@code quorumListenOnAllIPs} to preserve the effect of a wildcard address.
      */
-    String withDynamicFile(String dynamicFile, boolean listensOnAll, boolean holdsClientPort) {
+    String withDynamicFile(String dynamicFile, boolean listensOnAll, boolean holdsClientPort, boolean holdsSecurePort) {
         StringBuilder text = new StringBuilder();
         for (Entry entry : entries) {
             boolean isClientPort = entry.key.equals("clientPort") || entry.key.equals("clientPortAddress");
+            boolean isSecurePort = entry.key.equals("secureClientPort") || entry.key.equals("secureClientPortAddress");
             boolean isMoved = isMembership(entry.key)
                     || entry.key.equals("peerType")
                     || entry.key.equals(DYNAMIC_FILE)
                     || (listensOnAll && entry.key.equals(ON_ALL))
-                    || (holdsClientPort && isClientPort);
+                    || (holdsClientPort && isClientPort)
+                    || (holdsSecurePort && isSecurePort);
             if (!isMoved) {
                 text.append(entry.text).append('\n');
             }

@@ -42,7 +42,7 @@ record RestoreSuggestion(Path source, @Nullable Path logDir, SuggestedCommands c
             for (Member member : configuration.isBlank()
                     ? List.<Member>of()
                     : Configuration.parse(configuration).members().values()) {
-                HostPort client = member.client();
+                HostPort client = member.client() == null ? member.secureClient() : member.client();
                 if (client != null) {
                     String host = client.host().matches("[0.:]+")
                             ? member.addresses().get(0).host()

@@ -123,7 +123,7 @@ final class NextSteps {
         for (long id = 1; added.size() < REPLACEMENTS; id++) {
             ServerId sid = new ServerId(id);
             if (server.members().member(sid) == null) {
-                added.add(Member.parse(sid, "HOST" + id + ":2888:3888" + (own.client() == null ? "" : ";2181")));
+                added.add(Member.parse(sid, "HOST" + id + ":2888:3888" + clientParts(own)));
             }
         }
         return added;
@@ -153,5 +153,10 @@ final class NextSteps {
 
     private void step(String what) {
         output.line(++number + ". " + what);
+    }
+
+    private static String clientParts(Member like) {
+        String plain = like.client() == null ? "" : ";2181";
+        return like.secureClient() == null ? plain : (plain.isEmpty() ? ";" : plain) + ";2281";
     }
 }

@@ -80,7 +80,7 @@ final class RunningSurvivors {
                 : null;
         HostPort own = secure != null ? secure : config.clientAddress().orElse(null);
         for (MemberConfig member : others()) {
-            HostPort client = secure != null ? null : member.client();
+            HostPort client = secure != null ? config.securePartOf(member.sid()) : member.client();
             boolean hasOwnHost = members.stream()
                     .allMatch(other -> other.equals(member) || !other.host().equals(member.host()));
             if (client != null) {

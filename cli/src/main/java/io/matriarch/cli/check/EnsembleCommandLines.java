@@ -137,7 +137,7 @@ public final class EnsembleCommandLines {
 
     /** Several servers share a host, so a port that a server line omits is known only to that server. */
     private String addressOf(MemberConfig member, HostPort own) {
-        HostPort listed = secureAddress().isPresent() ? null : member.client();
+        HostPort listed = secureAddress().isPresent() ? config.securePartOf(member.sid()) : member.client();
         HostPort client = member.sid().equals(config.self()) ? own : listed;
         String address = new HostPort(member.host(), client == null ? 0 : client.port()).toString();
         return address.replaceFirst(":0$", ":PORT" + member.sid());
@@ -156,7 +156,7 @@ public final class EnsembleCommandLines {
         int ownPort = ownAddress().map(HostPort::port).orElse(0);
         Set<HostPort> addresses = new HashSet<>();
         for (MemberConfig member : config.members()) {
-            HostPort client = secureAddress().isPresent() ? null : member.client();
+            HostPort client = secureAddress().isPresent() ? config.securePartOf(member.sid()) : member.client();
             addresses.add(new HostPort(member.host(), client == null ? ownPort : client.port()));
         }
         return addresses.size() == config.members().size() && ownPort != 0;

@@ -156,7 +156,7 @@ final class MemberCommands {
                         .reconfigure(joining, leaving, whole == null ? null : whole.members(), from(), stat);
             } catch (KeeperException.BadArgumentsException e) {
                 List<Member> added = added();
-                if (added.stream().allMatch(member -> member.client() != null)) {
+                if (added.stream().allMatch(Member::hasClientPort)) {
                     throw e;
                 }
                 agreed = addWithoutClientPort(shell, added, stat);
@@ -199,12 +199,12 @@ final class MemberCommands {
             if (current.groups() != null) {
                 throw badArguments("the ensemble has groups, so give all members with -members or -file");
             }
-            boolean isPortOptional = current.members().values().stream().anyMatch(member -> member.client() == null);
+            boolean isPortOptional = current.members().values().stream().anyMatch(member -> !member.hasClientPort());
             Map<ServerId, Member> next = new TreeMap<>(current.members());
             items(leaving).forEach(id -> next.remove(idOf(id)));
             for (Member member : added) {
                 Member before = next.put(member.sid(), member);
-                if (member.client() == null && (!isPortOptional || (before != null && before.client() != null))) {
+                if (!member.hasClientPort() && (!isPortOptional || (before != null && before.hasClientPort()))) {
                     throw badArguments("the line of server " + member.sid()
                             + " needs a client port, as in HOST:2888:3888;2181. To remove or omit the port, give the lines"
                             + " of all members with -members");

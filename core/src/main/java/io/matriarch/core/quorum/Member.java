@@ -44,6 +44,11 @@ public record Member(
         return MemberLine.text(this);
     }
 
+    /** Whether the line has an address for clients, with or without TLS. */
+    public boolean hasClientPort() {
+        return client != null || secureClient != null;
+    }
+
     /** Whether any address is a wildcard, which other servers cannot connect to. */
     public boolean hasWildcard() {
         return addresses.stream().anyMatch(MemberAddress::isWildcard);

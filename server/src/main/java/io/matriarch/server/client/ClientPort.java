@@ -169,7 +169,11 @@ public final class ClientPort {
 
         this.nextTurn = events::nextTurn;
         this.proofs = new ClientProofs(
-                config.clientAccess(), events, transport.loop(), RepeatedWarnings.ofClients(events)::warn);
+                config.clientAccess(),
+                config.refusesSaslPasswords(),
+                events,
+                transport.loop(),
+                RepeatedWarnings.ofClients(events)::warn);
         Metrics registry = answers.measured().metrics();
         this.metrics = new ClientMetrics(registry);
         this.throttle = new HandshakeThrottle(
@@ -234,6 +238,21 @@ public final class ClientPort {
     /** Moves the port to {@code address}, retrying until it is bound. Existing connections stay open. */
     public void move(NameLookup names, HostPort address) {
         clear.move(names, address);
+    }
+
+    /** Moves the TLS port to {@code address}, or opens it there. The server must have keys for clients. */
+    @Internal
+    public void moveSecure(NameLookup names, HostPort address) {
+        secure.move(names, address);
+    }
+
+    /** Closes the TLS port or the plaintext port for good, with its connections. */
+    @Internal
+    public void remove(boolean isSecure) {
+        (isSecure ? secure : clear).remove();
+        connections.copy().stream()
+                .filter(link -> link.isSecure == isSecure && link.ticket == null && !(isSecure && isUnified))
+                .forEach(link -> link.conduit.close());
     }
 
     /** Stops accepting clients. The core closes the existing connections. */

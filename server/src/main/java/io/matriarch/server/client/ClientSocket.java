@@ -94,7 +94,13 @@ final class ClientSocket {
         }
     }
 
-    /** Returns the bound port, or -1 if the socket was never bound. */
+    /** Closes the socket, and forgets its port. */
+    void remove() {
+        close();
+        port = -1;
+    }
+
+    /** Returns the bound port, or -1 if the socket was never bound or has been removed. */
     int port() {
         return port;
     }

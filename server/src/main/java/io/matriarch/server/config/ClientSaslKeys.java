@@ -89,6 +89,13 @@ final class ClientSaslKeys {
                     SUPER_PASSWORD,
                     "has no effect without user_super=\"…\" in section " + section + " of the JAAS file");
         }
+        // Compat: the server starts, because clients without SASL can still use it.
+        if (acceptor instanceof QuorumSasl.Passwords && settings.get(QuorumSaslKeys.FIPS_MODE)) {
+            settings.warn(
+                    QuorumSaslKeys.FIPS_MODE,
+                    "the users in section " + section + " of the JAAS file cannot log in, because their passwords need"
+                            + " DIGEST-MD5; use Kerberos or certificates, or set fips-mode=false");
+        }
         PrincipalNames names = names(settings);
         return acceptor == null || names == null
                 ? null

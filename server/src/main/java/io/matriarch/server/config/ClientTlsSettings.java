@@ -25,13 +25,13 @@ public record ClientTlsSettings(
         return new ClientTlsSettings(new HostPort(host, port), false, keys, -1, null);
     }
 
-    /** Returns whether the TLS-only port keeps another socket from listening on {@code other}. Does not resolve host names. */
+    /** Returns whether a TLS-only port at {@code address} keeps another socket from listening on {@code other}. Resolves no names. */
     @Internal
-    public boolean occupies(HostPort other) {
-        return occupies(other, (one, another) -> false);
+    public static boolean occupies(@Nullable HostPort address, HostPort other) {
+        return occupies(address, other, (one, another) -> false);
     }
 
-    boolean occupies(HostPort other, BiPredicate<String, String> isAlias) {
+    static boolean occupies(@Nullable HostPort address, HostPort other, BiPredicate<String, String> isAlias) {
         return address != null
                 && address.port() != 0
                 && address.port() == other.port()

@@ -125,10 +125,11 @@ final class ConfigReader {
                 && !settings.problems().isEmpty();
         readData();
         HostPort clientAddress = ClientKeys.address(settings, ClientKeys.CLIENT_PORT, ClientKeys.CLIENT_ADDRESS);
-        ClientTlsSettings clientTls = readClientTls();
+        HostPort secureAddress = ClientTlsKeys.secureAddress(settings);
         readSessions();
-        LocalMember own = new LocalMember(settings, hosts, clientAddress, clientTls);
+        LocalMember own = new LocalMember(settings, hosts, clientAddress, secureAddress);
         Membership membership = readEnsemble(own);
+        ClientTlsSettings clientTls = readClientTls(own.secureAddress());
         readZnodesAndAccess(own.id(), clientTls != null);
         EnsembleKeys.checkReconfig(settings, membership, file.getParent());
         builder.observers(ObserverKeys.observers(settings));
@@ -165,8 +166,7 @@ final class ConfigReader {
         builder.replication(SyncKeys.replication(settings));
     }
 
-    private @Nullable ClientTlsSettings readClientTls() {
-        HostPort secure = ClientTlsKeys.secureAddress(settings);
+    private @Nullable ClientTlsSettings readClientTls(@Nullable HostPort secure) {
         int first = settings.problems().size();
         ClientTlsSettings tls = ClientTlsKeys.tls(settings, secure);
         settings.attribute(Restriction.SECURITY_SETUP, first);

@@ -22,7 +22,7 @@ final class EnsembleKeys {
     static final Key<String> SERVER = SECTION.text("server.", "")
             .from(MEMBERSHIP)
             .doc("This defines the member with id N (0 to 255) as"
-                    + " `host:quorumPort:electionPort[:observer][;[host:]clientPort]`.")
+                    + " `host:quorumPort:electionPort[:observer][;[[host:]clientPort][;[host:]securePort]]`.")
             .explain(Effect.MEMBER);
     // One hour at most, so that derived timeouts of up to 20 ticks cannot overflow.
     static final Key<Integer> TICK_TIME = SECTION.integer("tickTime", 3000, "ms")

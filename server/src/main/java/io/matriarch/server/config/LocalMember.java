@@ -11,6 +11,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Identifies this server among the members from its myid file, and validates its own line: role, client address and host addresses. */
@@ -19,16 +20,16 @@ final class LocalMember {
 
     private final Settings settings;
     private final LocalHosts hosts;
-    private final @Nullable ClientTlsSettings tls;
     private @Nullable HostPort clientAddress;
+    private @Nullable HostPort secureAddress;
     private ServerId self = ServerConfig.STANDALONE_ID;
 
     LocalMember(
-            Settings settings, LocalHosts hosts, @Nullable HostPort clientAddress, @Nullable ClientTlsSettings tls) {
+            Settings settings, LocalHosts hosts, @Nullable HostPort clientAddress, @Nullable HostPort secureAddress) {
         this.settings = settings;
         this.hosts = hosts;
         this.clientAddress = clientAddress;
-        this.tls = tls;
+        this.secureAddress = secureAddress;
     }
 
     ServerId id() {
@@ -41,19 +42,28 @@ final class LocalMember {
         return clientAddress;
     }
 
-    /** Configures a standalone server. Its server line, if any, provides only the client address. */
-    void readStandalone(@Nullable MemberConfig line) {
+    /** Returns the address for TLS clients in this server's line, or else the one from secureClientPort. */
+    @Nullable
+    HostPort secureAddress() {
+        return secureAddress;
+    }
+
+    /** Configures a standalone server. Its server line, if any, provides only the client addresses. */
+    void readStandalone(@Nullable MemberConfig line, @Nullable HostPort securePart) {
         if (line != null) {
+            takeSecurePart(line, securePart);
             takeClientPart(line);
         }
-        checkClientAddress(line);
+        checkClientAddress(line, securePart);
     }
 
     /** Configures a member of an ensemble. */
-    void readMember(List<MemberConfig> members) {
+    void readMember(List<MemberConfig> members, Map<ServerId, HostPort> secureParts) {
         MemberConfig own = readMyid(members);
+        HostPort securePart = own == null ? null : secureParts.get(own.sid());
         if (own != null) {
             self = own.sid();
+            takeSecurePart(own, securePart);
             takeClientPart(own);
             checkPeerType(own);
             // A wildcard host means that the committed configuration can list this server at an address behind NAT.
@@ -69,7 +79,7 @@ final class LocalMember {
             // Use any valid id, so that an invalid myid causes no follow-up errors.
             self = members.get(0).sid();
         }
-        checkClientAddress(own);
+        checkClientAddress(own, securePart);
     }
 
     /** Returns this server's line. Returns null after reporting a missing or invalid myid, or if the line could not be parsed. */
@@ -138,27 +148,42 @@ final class LocalMember {
         }
         // Deviation: ZooKeeper fails to start. The leader does not know this server's secureClientPort, so it can
         // commit such a line.
-        if (tls != null && tls.occupies(part, LocalHosts::isSameAddress)) {
+        if (ClientTlsSettings.occupies(secureAddress, part, LocalHosts::isSameAddress)) {
             settings.warn(
                     "server." + own.sid(),
                     "its client port is ignored, because " + part.port() + " is the secureClientPort and accepts only"
                             + " TLS; remove it from the line, with 'reconfig -members' if reconfigEnabled=true");
             return;
         }
-        HostPort fixed = clientAddress;
-        // Compat: clientPort without clientPortAddress accepts the host in the server line.
-        boolean isRepeated = fixed == null
-                || (fixed.port() == part.port()
-                        && (fixed.host().equals(HostName.ANY)
-                                || fixed.host().equals(part.host())
-                                || LocalHosts.isSameAddress(fixed.host(), part.host())));
-        if (fixed != null && !isRepeated) {
+        checkRepeated(own, part, clientAddress, "client address conflicts with clientPort and clientPortAddress");
+        clientAddress = part;
+    }
+
+    private void takeSecurePart(MemberConfig own, @Nullable HostPort part) {
+        if (part != null) {
+            checkRepeated(
+                    own,
+                    part,
+                    secureAddress,
+                    "secure client address conflicts with secureClientPort and secureClientPortAddress");
+            secureAddress = part;
+        }
+    }
+
+    /** Compat: a port key without its address key accepts the host in the server line. */
+    private void checkRepeated(MemberConfig own, HostPort part, @Nullable HostPort fixed, String conflict) {
+        if (fixed == null) {
+            return;
+        }
+        boolean isRepeated = fixed.port() == part.port()
+                && (fixed.host().equals(HostName.ANY)
+                        || fixed.host().equals(part.host())
+                        || LocalHosts.isSameAddress(fixed.host(), part.host()));
+        if (!isRepeated) {
             settings.add(
                     "server." + own.sid(),
-                    "its client address conflicts with clientPort and clientPortAddress, " + fixed.host() + ":"
-                            + fixed.port() + "; keep only one of them");
+                    "its " + conflict + ", " + fixed.host() + ":" + fixed.port() + "; keep only one of them");
         }
-        clientAddress = part;
     }
 
     private void checkPeerType(MemberConfig own) {
@@ -171,10 +196,13 @@ final class LocalMember {
         }
     }
 
-    private void checkClientAddress(@Nullable MemberConfig own) {
+    private void checkClientAddress(@Nullable MemberConfig own, @Nullable HostPort securePart) {
         HostPort client = clientAddress;
-        HostPort secure = tls == null ? null : tls.address();
-        if (secure != null) {
+        HostPort secure = secureAddress;
+        if (own != null && securePart != null) {
+            checkSyntax("server." + own.sid(), securePart.host());
+            checkIsLocal("server." + own.sid(), securePart.host(), "or remove the host from the secure client address");
+        } else if (secure != null) {
             checkIsLocal(
                     ClientTlsKeys.SECURE_ADDRESS.name(), secure.host(), "or remove the key to listen on all addresses");
         }

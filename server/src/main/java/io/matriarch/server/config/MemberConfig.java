@@ -2,7 +2,6 @@ package io.matriarch.server.config;
 
 import io.matriarch.core.quorum.Member;
 import io.matriarch.core.quorum.MemberAddress;
-import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.election.HostPort;
 import java.net.InetAddress;
@@ -84,19 +83,6 @@ public record MemberConfig(
                 .toList();
     }
 
-    /**
-     * Parses the value of a {@code server.N} line. Multiple addresses are separated by a vertical bar.
-     *
-     * @throws MalformedException if the value is invalid; the message says what is allowed
-     */
-    static MemberConfig parse(ServerId sid, String value) {
-        Member member = Member.parse(sid, value);
-        if (member.secureClient() != null) {
-            throw new MalformedException("has a second client part (a secure client port), which is not supported");
-        }
-        return of(member);
-    }
-
     /** Returns the server line in the format used in notifications and in the configuration znode (ELECTION-5.2). */
     public String configLine() {
         // Compat: ZooKeeper sorts a server's addresses by host.
@@ -105,7 +91,16 @@ public record MemberConfig(
                 .map(address -> bracketed(address.host()) + ":" + address.quorumPort() + ":" + address.electionPort())
                 .collect(Collectors.joining("|"));
         String line = "server." + sid.value() + "=" + at + (isParticipant ? ":participant" : ":observer");
-        return client == null ? line : line + ";" + bracketed(client.host()) + ":" + client.port();
+        return client == null ? line : line + ";" + textOf(client);
+    }
+
+    /** Returns {@link #configLine()} with the address for TLS clients, if there is one. */
+    String configLine(@Nullable HostPort secure) {
+        return secure == null ? configLine() : configLine() + (client == null ? ";;" : ";") + textOf(secure);
+    }
+
+    private static String textOf(HostPort address) {
+        return bracketed(address.host()) + ":" + address.port();
     }
 
     private static String bracketed(String host) {

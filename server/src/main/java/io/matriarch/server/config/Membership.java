@@ -1,12 +1,15 @@
 package io.matriarch.server.config;
 
+import io.matriarch.core.quorum.Member;
 import io.matriarch.core.quorum.MemberAddress;
 import io.matriarch.core.quorum.QuorumGroups;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.election.HostPort;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -19,6 +22,7 @@ final class Membership {
 
     private final Settings settings;
     private final List<MemberConfig> members = new ArrayList<>();
+    private final Map<ServerId, HostPort> secureParts = new HashMap<>();
     private final LocalMember own;
     private @Nullable QuorumGroups groups;
 
@@ -32,6 +36,11 @@ final class Membership {
     /** Returns the members in the order of their lines; empty for a standalone server. */
     List<MemberConfig> members() {
         return members;
+    }
+
+    /** Returns the addresses for TLS clients that the lines have, which {@link MemberConfig} cannot hold. */
+    Map<ServerId, HostPort> secureParts() {
+        return Map.copyOf(secureParts);
     }
 
     @Nullable
@@ -62,10 +71,11 @@ final class Membership {
                         EnsembleKeys.STANDALONE,
                         "an ensemble needs at least one server line; add one, or set this key" + " to true");
             }
-            own.readStandalone(null);
+            own.readStandalone(null, null);
         } else if (isOneParticipantAlone() && mayBeAlone) {
-            own.readStandalone(members.get(0));
+            own.readStandalone(members.get(0), secureParts.get(members.get(0).sid()));
             members.clear();
+            secureParts.clear();
         } else {
             readEnsemble(mayBeAlone);
         }
@@ -91,9 +101,13 @@ final class Membership {
     private void readMember(Setting setting) {
         try {
             ServerId sid = new ServerId(Long.parseLong(setting.key().substring("server.".length())));
-            MemberConfig member = MemberConfig.parse(
+            Member line = Member.parse(
                     sid, ElectionRules.lineOf(settings.parsed(NetworkKeys.ELECTION_ALGORITHM), setting.value()));
+            MemberConfig member = MemberConfig.of(line);
             members.add(member);
+            if (line.secureClient() != null) {
+                secureParts.put(sid, line.secureClient());
+            }
             checkHosts(setting, member);
             if (member.addresses().size() > 1 && !settings.get(NetworkKeys.MULTI_ADDRESS)) {
                 settings.problems()
@@ -135,7 +149,7 @@ final class Membership {
     private void readEnsemble(boolean mayBeAlone) {
         EnsembleKeys.requireLimit(settings, EnsembleKeys.INIT_LIMIT);
         EnsembleKeys.requireLimit(settings, EnsembleKeys.SYNC_LIMIT);
-        own.readMember(members);
+        own.readMember(members, secureParts);
         if (settings.parsed(NetworkKeys.ELECTION_ALGORITHM).isOverDatagrams()) {
             settings.warn(NetworkKeys.ELECTION_ALGORITHM, ElectionRules.purpose());
         }

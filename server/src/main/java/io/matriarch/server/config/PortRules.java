@@ -50,7 +50,7 @@ final class PortRules {
             addOwn(ClientKeys.CLIENT_PORT.name(), "client port", client);
         }
         HostPort secure = config.secureClientAddress();
-        if (secure != null) {
+        if (secure != null && config.securePartOf(config.self()) == null) {
             addOwn(ClientTlsKeys.SECURE_PORT.name(), "secure client port", secure);
         }
     }
@@ -79,6 +79,10 @@ final class PortRules {
         if (client != null) {
             add(new ListenSocket(key, "client port", machine, canonical(client.host()), client.port()));
         }
+        HostPort secure = config.securePartOf(member.sid());
+        if (secure != null) {
+            add(new ListenSocket(key, "secure client port", machine, canonical(secure.host()), secure.port()));
+        }
     }
 
     /** Returns the client address in the line of {@code member}, unless {@link LocalMember} has ignored it. */
@@ -86,7 +90,7 @@ final class PortRules {
         HostPort part = member.client();
         boolean isIgnored = part != null
                 && member.sid().equals(config.self())
-                && config.clientTls().filter(tls -> tls.occupies(part)).isPresent();
+                && ClientTlsSettings.occupies(config.secureClientAddress(), part);
         return isIgnored ? null : part;
     }
 

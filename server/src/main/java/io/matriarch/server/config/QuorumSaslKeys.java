@@ -17,8 +17,8 @@ final class QuorumSaslKeys {
             .protectiveIf(true)
             .conditional()
             .lenient()
-            .doc("If true, servers cannot authenticate each other with passwords (DIGEST-MD5).")
-            .explain(Effect.HOST_NAMES);
+            .doc("If true, neither clients nor servers can authenticate with SASL passwords (DIGEST-MD5).")
+            .explain(Effect.FIPS);
 
     static final Section SECTION = new Section("TLS and SASL between servers", ENSEMBLE, Effect.AUTHENTICATION);
 
@@ -157,16 +157,15 @@ final class QuorumSaslKeys {
     }
 
     private enum Effect implements Explanation {
-        HOST_NAMES,
+        FIPS,
         AUTHENTICATION;
 
         @Override
         public String of(ServerConfig config, String name) {
             return switch (this) {
-                case HOST_NAMES ->
-                    config.isStandalone()
-                            ? Explanation.STANDALONE
-                            : "accepted: host names in certificates are verified regardless of this setting";
+                case FIPS ->
+                    "SASL passwords (DIGEST-MD5) are " + (config.get(FIPS_MODE) ? "refused" : "allowed")
+                            + "; host names in certificates are verified regardless of this setting";
                 case AUTHENTICATION ->
                     config.quorumSasl()
                             .map(sasl -> sasl.requires()

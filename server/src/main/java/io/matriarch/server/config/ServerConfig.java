@@ -8,6 +8,7 @@ import io.matriarch.core.request.AuthenticationRules;
 import io.matriarch.core.request.ZnodeConfig;
 import io.matriarch.core.session.SessionRules;
 import io.matriarch.core.zab.ReplicationConfig;
+import io.matriarch.server.internal.Internal;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.disk.LogFormat;
 import io.matriarch.wire.election.HostPort;
@@ -36,6 +37,7 @@ public final class ServerConfig {
 
     private final Map<Key<?>, Object> values;
     private final List<String> warnings;
+    private final Map<ServerId, HostPort> secureParts;
     private final List<MemberConfig> membersAsListed;
     private final ServerId self;
     private final List<MemberConfig> members;
@@ -64,6 +66,7 @@ public final class ServerConfig {
     ServerConfig(Builder builder, List<String> warnings) {
         this.warnings = List.copyOf(warnings);
         values = new HashMap<>(builder.values);
+        secureParts = builder.secureParts;
         membersAsListed = List.copyOf(builder.members);
         List<MemberConfig> sorted = new ArrayList<>(builder.members);
         sorted.sort((a, b) -> a.sid().compareTo(b.sid()));
@@ -379,6 +382,13 @@ public final class ServerConfig {
         return metrics;
     }
 
+    /** Returns whether clients would log in with SASL passwords, but {@code fips-mode} forbids them. */
+    @Internal
+    public boolean refusesSaslPasswords() {
+        ClientSasl sasl = clientAccess().sasl();
+        return sasl != null && sasl.acceptor() instanceof QuorumSasl.Passwords && get(QuorumSaslKeys.FIPS_MODE);
+    }
+
     /** Returns the configuration warnings to show to the operator, one line each. */
     public List<String> warnings() {
         return warnings;
@@ -391,12 +401,18 @@ public final class ServerConfig {
         }
         StringBuilder text = new StringBuilder();
         for (MemberConfig member : members) {
-            text.append(member.configLine()).append('\n');
+            text.append(member.configLine(secureParts.get(member.sid()))).append('\n');
         }
         if (groups != null) {
             text.append(groups.configText());
         }
         return text.append("version=").append(Long.toHexString(configVersion)).toString();
+    }
+
+    /** Returns the address for TLS clients in the line of {@code sid}, or null if the line has none. */
+    @Internal
+    public @Nullable HostPort securePartOf(ServerId sid) {
+        return secureParts.get(sid);
     }
 
     /** Returns the members in the order of their lines, in which errors are reported. */
@@ -430,6 +446,7 @@ public final class ServerConfig {
         private final Map<Key<?>, Object> values;
         private ServerId self = STANDALONE_ID;
         private List<MemberConfig> members = List.of();
+        private Map<ServerId, HostPort> secureParts = Map.of();
         private @Nullable QuorumGroups groups;
         private long configVersion;
         private @Nullable Path configFile;
@@ -663,6 +680,7 @@ public final class ServerConfig {
 
         void membership(Membership membership, LocalMember own) {
             ensemble(own.id(), membership.members());
+            secureParts = membership.secureParts();
             groups = membership.groups();
             clientAddress = own.clientAddress();
         }

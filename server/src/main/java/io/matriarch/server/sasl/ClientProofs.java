@@ -7,6 +7,7 @@ import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.request.AuthenticationRules;
 import io.matriarch.server.auth.AuthenticationScheme;
 import io.matriarch.server.config.ClientAccess;
+import io.matriarch.server.internal.Internal;
 import io.matriarch.server.link.EventQueue;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Id;
@@ -30,7 +31,9 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("FutureReturnValueIgnored") // nothing depends on the future that addListener returns
 public final class ClientProofs {
     private static final int THREADS = 4;
+    private static final String FIPS_REFUSAL = "fips-mode=true forbids SASL passwords (DIGEST-MD5)";
 
+    private final boolean refusesSasl;
     private final EventQueue events;
     private final EventLoop loop;
     private final Consumer<String> warnings;
@@ -46,6 +49,14 @@ public final class ClientProofs {
      * @param warnings receives a message for each failed authentication
      */
     public ClientProofs(ClientAccess access, EventQueue events, EventLoop loop, Consumer<String> warnings) {
+        this(access, false, events, loop, warnings);
+    }
+
+    /** Creates a verifier that fails each SASL login if {@code refusesSasl}, as {@code fips-mode} requires of passwords. */
+    @Internal
+    public ClientProofs(
+            ClientAccess access, boolean refusesSasl, EventQueue events, EventLoop loop, Consumer<String> warnings) {
+        this.refusesSasl = refusesSasl;
         this.events = events;
         this.loop = loop;
         this.warnings = warnings;
@@ -87,7 +98,7 @@ public final class ClientProofs {
                 exchange = new ClientSaslSession(logins);
                 exchanges.put(link, exchange);
             }
-            run(link, address, exchange.step(said));
+            run(link, address, refusesSasl ? () -> Verdict.refused(FIPS_REFUSAL) : exchange.step(said));
         } else {
             throw new IllegalStateException("the core requested authentication for an unconfigured scheme: " + scheme);
         }

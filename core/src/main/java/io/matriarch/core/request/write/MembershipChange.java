@@ -100,7 +100,7 @@ public final class MembershipChange {
             String key = joining.substring(0, equals).strip();
             ServerId sid = sidOf(key.substring(key.lastIndexOf('.') + 1));
             Member member = memberOf(sid, joining.substring(equals + 1).strip());
-            if (member == null || member.client() == null) {
+            if (member == null || !member.hasClientPort()) {
                 return null;
             }
             members.put(sid, member);

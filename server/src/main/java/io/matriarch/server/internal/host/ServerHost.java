@@ -48,10 +48,10 @@ import io.matriarch.server.link.Transport;
 import io.matriarch.server.metrics.HeapMonitor;
 import io.matriarch.server.metrics.IntegrityMonitor;
 import io.matriarch.server.metrics.ProcessInfo;
-import io.matriarch.server.metrics.SequenceMonitor;
 import io.matriarch.server.metrics.ServerMetrics;
 import io.matriarch.server.metrics.ServerWarnings;
 import io.matriarch.server.metrics.StepMonitor;
+import io.matriarch.server.metrics.TreeMonitor;
 import io.matriarch.server.quorum.QuorumLink;
 import io.matriarch.server.quorum.QuorumPort;
 import io.matriarch.server.sasl.PeerSasl;
@@ -59,7 +59,6 @@ import io.matriarch.server.tls.PeerAuthorization;
 import io.matriarch.server.tls.PeerTls;
 import io.matriarch.server.waiting.WaitWatch;
 import io.matriarch.storage.StorageLane;
-import io.matriarch.wire.election.HostPort;
 import io.netty.channel.EventLoop;
 import java.time.Duration;
 import java.util.List;
@@ -100,6 +99,7 @@ public final class ServerHost implements CoreLoop.Owner {
     private final LinkTable links = new LinkTable();
     private final RuokDelay ruokDelay;
     private final ClientPort clientPort;
+    private final ClientAddresses clientAddresses;
     private final AdminServerAdapter admin;
     private final AddressBook book;
     private final @Nullable PeerTls peerTls;
@@ -110,9 +110,6 @@ public final class ServerHost implements CoreLoop.Owner {
     private final @Nullable ElectionJournal journal;
     private final @Nullable WaitWatch waiting;
     private final CompletableFuture<StopReason> halted = new CompletableFuture<>();
-    /** The plaintext address that was last requested, even if it was ignored. */
-    private @Nullable HostPort clientAddress;
-
     private boolean isHalting;
     private boolean hasStorageFailed;
 
@@ -169,6 +166,7 @@ public final class ServerHost implements CoreLoop.Owner {
                 ruokDelay,
                 this::post);
         this.clientPort = new ClientPort(transport, coreLoop, links, coreLoop::touch, config, keys.clients(), answers);
+        this.clientAddresses = new ClientAddresses(config, clientPort, names);
         this.book = new AddressBook(config.self(), config.members());
         if (pending != null) {
             book.replace(config.members(), membersOf(pending));
@@ -214,7 +212,8 @@ public final class ServerHost implements CoreLoop.Owner {
             waiting.mention(addresses::warnings);
         }
         warnings.register(this::treeMemoryWarnings);
-        SequenceMonitor.start(loop, coreLoop::inspection, warnings, coreLoop::trace);
+        TreeMonitor.start(
+                loop, coreLoop::inspection, config.juteMaxBuffer(), metrics.registry(), warnings, coreLoop::trace);
         IntegrityMonitor.register(metrics.registry(), warnings, loop, coreLoop::status);
     }
 
@@ -323,9 +322,6 @@ public final class ServerHost implements CoreLoop.Owner {
         if (waiting != null) {
             waiting.begin();
         }
-        clientAddress = config.clientAddress()
-                .or(() -> config.ownEntry().map(MemberConfig::client))
-                .orElse(null);
         openClientPorts(bound);
     }
 
@@ -479,18 +475,8 @@ public final class ServerHost implements CoreLoop.Owner {
         }
         book.replace(membersOf(committed), isPending ? membersOf(effect.lastSeen()) : List.of());
         Member own = committed.member(config.self());
-        HostPort wanted = own == null ? null : own.client();
-        if (wanted != null && !wanted.equals(clientAddress) && !isHalting) {
-            clientAddress = wanted;
-            if (config.clientTls().filter(tls -> tls.occupies(wanted)).isPresent()) {
-                LOG.warn(
-                        "server {} ignores the client port in its line, because {} is the secureClientPort and accepts"
-                                + " only TLS; remove it from the line with 'reconfig -members'",
-                        config.self(),
-                        wanted.port());
-            } else {
-                clientPort.move(names, wanted);
-            }
+        if (own != null && !isHalting) {
+            clientAddresses.apply(own);
         }
     }
 
