@@ -507,7 +507,8 @@ public final class ElectionSession implements AutoCloseable {
         /**
          * Starts the session, which connects in the background.
          *
-         * @throws IllegalArgumentException if the connect string is invalid, or if FIPS mode forbids the client's SASL password
+         * @throws IllegalArgumentException if the connect string or a switch for TLS or SASL is invalid, or if FIPS mode forbids the
+         *     client's SASL password
          */
         public ElectionSession start() {
             client.requireUsableLogin();

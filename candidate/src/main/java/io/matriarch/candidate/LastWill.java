@@ -1,7 +1,7 @@
 package io.matriarch.candidate;
 
+import io.matriarch.candidate.internal.client.HostAddresses;
 import io.matriarch.candidate.internal.znode.HexIds;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -35,7 +35,7 @@ public record LastWill(
     public String line() {
         // TLS needs host names to verify certificates.
         String addresses = servers.stream()
-                .map(isSecure ? LastWill::nameOf : LastWill::textOf)
+                .map(isSecure ? LastWill::nameOf : LastWill::addressesOf)
                 .collect(Collectors.joining(" "));
         // String.format would load the JDK's locale data during startup.
         HexFormat hex = HexFormat.of();
@@ -78,11 +78,13 @@ public record LastWill(
     }
 
     /** Resolves the address now if possible, so that no DNS lookup delays a failover. */
-    private static String textOf(InetSocketAddress server) {
-        InetAddress address = server.isUnresolved()
-                ? new InetSocketAddress(server.getHostString(), server.getPort()).getAddress()
-                : server.getAddress();
-        return text(address == null ? server.getHostString() : address.getHostAddress(), server.getPort());
+    private static String addressesOf(InetSocketAddress server) {
+        List<InetSocketAddress> found = server.isUnresolved() ? HostAddresses.servers(server) : List.of(server);
+        return found.isEmpty()
+                ? nameOf(server)
+                : found.stream()
+                        .map(one -> text(one.getAddress().getHostAddress(), one.getPort()))
+                        .collect(Collectors.joining(" "));
     }
 
     private static String nameOf(InetSocketAddress server) {

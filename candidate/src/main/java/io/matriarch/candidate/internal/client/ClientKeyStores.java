@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.lang.ref.WeakReference;
 import java.lang.reflect.Method;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -73,7 +74,12 @@ public final class ClientKeyStores implements Supplier<SSLContext> {
         List<Object> inputs = inputs(settings);
         Loaded last = settings.loaded;
         if (last == null || !last.inputs().equals(inputs)) {
-            last = new Loaded(inputs == null ? List.of() : inputs, newContext(settings));
+            try {
+                last = new Loaded(inputs == null ? List.of() : inputs, newContext(settings));
+            } catch (IOException e) {
+                String doubts = passwordDoubt(settings, KEYS) + passwordDoubt(settings, TRUST);
+                throw doubts.isEmpty() ? e : new IOException(e.getMessage() + doubts, e);
+            }
             settings.loaded = last;
         }
         return last.context();
@@ -211,6 +217,25 @@ public final class ClientKeyStores implements Supplier<SSLContext> {
                     "the file contains no private key; add it, or put it in a .key file of the same name");
         }
         return store;
+    }
+
+    /** Returns a clause about what may have been added to a store's password by mistake; empty if there is nothing. */
+    private static String passwordDoubt(ZKClientConfig settings, String prefix) {
+        String file = settings.getProperty(prefix + "passwordPath", "");
+        try {
+            // Compat: the client removes only the line separator of this platform.
+            SecretText.Doubt doubt = SecretText.inPassword(
+                    file.isEmpty()
+                            ? settings.getProperty(prefix + "password", "")
+                            : new String(Files.readAllBytes(Path.of(file)), StandardCharsets.UTF_8)
+                                    .replaceFirst("\\n\\z", ""));
+            return doubt == null
+                    ? ""
+                    : "; " + (file.isEmpty() ? prefix + "password" : file + ", line " + doubt.line())
+                            + ": the password " + doubt.problem();
+        } catch (IOException | IllegalArgumentException e) {
+            return ""; // the failure to load the store reports this
+        }
     }
 
     private static String password(ZKClientConfig settings, String prefix) throws IOException {

@@ -116,8 +116,15 @@ public final class ClientSettings {
         return servers;
     }
 
-    /** Throws IllegalArgumentException if the client could never log in. The settings of a factory's clients are not known yet. */
+    /**
+     * Throws IllegalArgumentException if the client could never log in, or a mistake has turned off its protection. The settings of a
+     * factory's clients are not known yet.
+     */
     public void requireUsableLogin() {
+        String mistake = factory == null ? ClientKeys.problem(effectiveSettings()) : null;
+        if (mistake != null) {
+            throw new IllegalArgumentException("Invalid client configuration: " + mistake);
+        }
         String obstacle = factory == null ? loginObstacle(effectiveSettings()) : null;
         if (obstacle != null) {
             throw new IllegalArgumentException(obstacle);

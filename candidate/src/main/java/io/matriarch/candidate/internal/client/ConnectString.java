@@ -6,6 +6,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.apache.zookeeper.client.ConnectStringParser;
 import org.apache.zookeeper.client.ZKClientConfig;
 
@@ -77,7 +78,7 @@ public final class ConnectString {
     String diagnose() {
         return String.join(
                 "; ",
-                addresses.stream().limit(MAX_PROBED).map(this::diagnoseAddress).toList());
+                addresses.stream().limit(MAX_PROBED).map(this::diagnoseName).toList());
     }
 
     private Socket connect(InetSocketAddress address) throws IOException {
@@ -92,16 +93,27 @@ public final class ConnectString {
         }
     }
 
-    private String diagnoseAddress(InetSocketAddress named) {
-        String address = named.getHostString() + ":" + named.getPort();
-        InetSocketAddress resolved = new InetSocketAddress(named.getHostString(), named.getPort());
-        if (resolved.isUnresolved()) {
+    private String diagnoseName(InetSocketAddress named) {
+        List<InetSocketAddress> servers = HostAddresses.servers(named);
+        if (servers.isEmpty()) {
             return "the host name " + named.getHostString() + " cannot be resolved";
         }
+        String name = named.getHostString() + ":" + named.getPort();
+        return servers.stream()
+                .limit(Math.max(1, MAX_PROBED / addresses.size()))
+                .map(server -> diagnoseAddress(
+                        servers.size() == 1
+                                ? name
+                                : name + " at " + server.getAddress().getHostAddress(),
+                        server))
+                .collect(Collectors.joining("; "));
+    }
+
+    private String diagnoseAddress(String address, InetSocketAddress resolved) {
         try {
             connect(resolved).close();
             String mismatch =
-                    new TlsDiagnosis(() -> connect(resolved), settings).sessionMismatch(named.getHostString());
+                    new TlsDiagnosis(() -> connect(resolved), settings).sessionMismatch(resolved.getHostString());
             return mismatch != null
                     ? address + " has a " + mismatch
                     : address

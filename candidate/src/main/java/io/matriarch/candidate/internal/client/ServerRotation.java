@@ -7,22 +7,27 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.zookeeper.client.HostProvider;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tries the names of a connect string in turn, and the addresses of each name in turn. ZooKeeper's own provider draws a random address
  * each time, so with one name for all servers it often returns to the server that has just failed. A name is resolved again for every
  * attempt, because a restarted server may have a new address.
  */
-final class ServerRotation implements HostProvider {
+public final class ServerRotation implements HostProvider {
     /** Looks up the addresses of a host name. */
-    interface Resolver {
+    public interface Resolver {
         InetAddress[] resolve(String host) throws UnknownHostException;
     }
 
     private final Resolver resolver;
     private final List<Name> names = new ArrayList<>();
     private volatile int size;
+
+    /** The servers that replace {@link #names} at the next attempt. */
+    private final AtomicReference<@Nullable List<InetSocketAddress>> update = new AtomicReference<>();
 
     /** The attempts since the last pause. An established connection counts as the first one. */
     private volatile int attempts;
@@ -31,14 +36,19 @@ final class ServerRotation implements HostProvider {
     private record Name(InetSocketAddress unresolved, List<InetAddress> addresses) {}
 
     /** May block for a lookup. */
-    ServerRotation(List<InetSocketAddress> servers, Resolver resolver) {
+    public ServerRotation(List<InetSocketAddress> servers, Resolver resolver) {
         if (servers.isEmpty()) {
             throw new IllegalArgumentException("the connect string contains no server");
         }
         this.resolver = resolver;
+        replaceNames(servers);
+        refresh(names.get(0));
+    }
+
+    private void replaceNames(List<InetSocketAddress> servers) {
+        names.clear();
         servers.forEach(server -> names.add(new Name(server, new ArrayList<>())));
         Collections.shuffle(names);
-        refresh(names.get(0));
     }
 
     @Override
@@ -53,6 +63,10 @@ final class ServerRotation implements HostProvider {
         attempts = before + 1;
         if (isNewRound) {
             pause(spinDelay);
+        }
+        List<InetSocketAddress> updated = update.getAndSet(null);
+        if (updated != null) {
+            replaceNames(updated);
         }
         Name name = rotate(names);
         refresh(name);
@@ -97,9 +111,10 @@ final class ServerRotation implements HostProvider {
         attempts = 1;
     }
 
-    /** Never called, because applications have no access to the client. */
+    /** Takes effect with the next attempt, and never asks the client to disconnect. */
     @Override
     public boolean updateServerList(Collection<InetSocketAddress> servers, InetSocketAddress current) {
+        update.set(List.copyOf(servers));
         return false;
     }
 }

@@ -3,6 +3,7 @@ package io.matriarch.candidate.internal.will;
 import io.matriarch.candidate.LastWill;
 import io.matriarch.candidate.internal.client.ClientConfigView;
 import io.matriarch.candidate.internal.client.ClientLogin;
+import io.matriarch.candidate.internal.client.HostAddresses;
 import io.matriarch.candidate.internal.client.TlsHandshake;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -126,7 +127,7 @@ public final class SessionCloser {
         try {
             TimeUnit.MILLISECONDS.sleep(delayMillis);
             while (!isAnswered.isDone() && System.nanoTime() < endNanos) {
-                if (closeAt(will, server)) {
+                if (HostAddresses.of(server).stream().anyMatch(address -> closeAt(will, address))) {
                     isAnswered.complete(true);
                     return;
                 }
@@ -171,7 +172,7 @@ public final class SessionCloser {
         Socket socket = new Socket();
         try {
             socket.setTcpNoDelay(true);
-            socket.connect(new InetSocketAddress(server.getHostString(), server.getPort()), TIMEOUT_MILLIS);
+            socket.connect(server, TIMEOUT_MILLIS);
             socket.setSoTimeout(TIMEOUT_MILLIS);
             return will.isSecure() ? TlsHandshake.over(socket, server.getHostString(), access.settings()) : socket;
         } catch (IOException e) {
@@ -194,7 +195,7 @@ public final class SessionCloser {
                 will.sessionId(),
                 will.password(),
                 false,
-                new StaticHostProvider(List.of(server)),
+                new StaticHostProvider(List.of(server), name -> new InetAddress[] {server.getAddress()}),
                 ClientConfigView.forClient(access.settings()));
         try {
             access.authenticate(client);
