@@ -15,12 +15,8 @@ import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.context.properties.bind.BindHandler;
-import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.DefaultValue;
-import org.springframework.boot.context.properties.bind.handler.NoUnboundElementsBindHandler;
-import org.springframework.boot.context.properties.source.UnboundElementsSourceFilter;
 import org.springframework.core.env.Environment;
 import org.springframework.util.ResourceUtils;
 
@@ -50,15 +46,14 @@ record SecurityProperties(
             @Nullable Boolean verifyHostname) {}
 
     static SecurityProperties of(Environment environment) {
-        Binder binder = Binder.get(environment);
-        // An ignored key would mean plaintext or an anonymous session, so unknown keys are errors here.
-        binder.bind(CandidateProperties.PREFIX + ".auth", Bindable.of(Auth.class), strict());
-        binder.bind(CandidateProperties.PREFIX + ".ssl", Bindable.of(Ssl.class), strict());
-        return binder.bindOrCreate(CandidateProperties.PREFIX, SecurityProperties.class);
+        SecurityPropertyCheck.run(environment);
+        return Binder.get(environment).bindOrCreate(CandidateProperties.PREFIX, SecurityProperties.class);
     }
 
-    private static BindHandler strict() {
-        return new NoUnboundElementsBindHandler(BindHandler.DEFAULT, new UnboundElementsSourceFilter());
+    /** Omits the passwords. */
+    @Override
+    public String toString() {
+        return "SecurityProperties[acl=" + acl.size() + " entries]";
     }
 
     void applyTo(ElectionSession.Builder builder) {
@@ -96,7 +91,9 @@ record SecurityProperties(
 
     ZKClientConfig clientConfig() {
         ZKClientConfig config = new ZKClientConfig();
-        clientProperties.forEach(config::setProperty);
+        // ZooKeeper's own reader trims the values too. A password stays as it is.
+        clientProperties.forEach(
+                (key, value) -> config.setProperty(key, key.endsWith("password") ? value : value.strip()));
         Boolean isEnabled = ssl.enabled();
         if (isEnabled == null && (ssl.keyStore() != null || ssl.trustStore() != null)) {
             isEnabled = true;
