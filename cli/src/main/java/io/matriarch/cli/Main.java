@@ -1,6 +1,7 @@
 package io.matriarch.cli;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.matriarch.admin.connection.BufferLimit;
 import io.matriarch.admin.report.LimitHints;
 import io.matriarch.cli.CommandTable.Entry;
 import io.matriarch.cli.CommandTable.Trait;
@@ -75,6 +76,7 @@ public final class Main implements Callable<Integer> {
             }
             PrintWriter out = new PrintWriter(System.out, true, standardOutputCharset());
             reserveStandardOutput();
+            BufferLimit.liftFieldLimit();
             Runnable awaitPreloader = ClientPreloader.start(args);
             CommandLine commandLine = commandLine(args).setOut(out);
             awaitPreloader.run();

@@ -1,6 +1,9 @@
 package org.apache.zookeeper;
 
+import io.matriarch.admin.connection.Address;
+import io.matriarch.admin.connection.BufferLimit;
 import io.matriarch.admin.connection.ClientAccess;
+import io.matriarch.admin.connection.Network;
 import io.matriarch.admin.connection.SessionProbe;
 import io.matriarch.admin.connection.TimeLimit;
 import io.matriarch.cli.contact.Context;
@@ -10,8 +13,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.apache.zookeeper.admin.ZooKeeperAdmin;
+import org.apache.zookeeper.cli.CliException;
 import org.apache.zookeeper.client.ConnectStringParser;
 import org.jspecify.annotations.Nullable;
 
@@ -46,15 +51,11 @@ final class ExtendedZooKeeperMain extends ZooKeeperMain {
     private void connect(String servers, @Nullable Context context) throws IOException, InterruptedException {
         isDiagnosed = false;
         try {
-            if (context == null) {
-                super.connectToZK(servers);
-            } else {
-                String file = cl.getOption("client-configuration");
-                open(
-                        servers,
-                        ZkCli.exitIfInvalid(
-                                () -> ScriptContexts.sessionAccess(context, file == null ? null : Path.of(file))));
-            }
+            String file = cl.getOption("client-configuration");
+            open(
+                    servers,
+                    ZkCli.exitIfInvalid(
+                            () -> ScriptContexts.sessionAccess(context, file == null ? null : Path.of(file))));
         } catch (IOException e) {
             reportTlsMismatch();
             throw e;
@@ -78,11 +79,41 @@ final class ExtendedZooKeeperMain extends ZooKeeperMain {
             }
         };
         int timeoutMillis = Integer.parseInt(cl.getOption("timeout"));
-        zk = new ZooKeeperAdmin(servers, timeoutMillis, watcher, cl.getOption("readonly") != null, access.settings());
+        zk = new ZooKeeperAdmin(
+                servers,
+                timeoutMillis,
+                watcher,
+                cl.getOption("readonly") != null,
+                BufferLimit.forSession(access.settings()));
         access.authenticate(zk);
         if (cl.getOption("waitforconnection") != null && !probe(timeoutMillis).await(connected, true)) {
             zk.close();
             throw new IOException(new KeeperException.ConnectionLossException());
+        } else if (hasSharedName(access)) {
+            // Deviation: zkCli fails its first command if the address that it happens to draw is down.
+            boolean unused = probe(timeoutMillis).await(connected, false);
+        }
+    }
+
+    private boolean hasSharedName(ClientAccess access) {
+        List<Address> named = new ConnectStringParser(host)
+                .getServerAddresses().stream()
+                        .map(server -> new Address(server.getHostString(), server.getPort()))
+                        .toList();
+        return new Network(null, DIAGNOSIS_MILLIS, access)
+                .serversAt(named).stream().anyMatch(server -> server.selected() != null);
+    }
+
+    /** Deviation: zkCli reports a request or response above {@code jute.maxbuffer} only as a connection loss. */
+    @Override
+    protected boolean processZKCmd(MyCommandOptions command) throws CliException, IOException, InterruptedException {
+        try {
+            return super.processZKCmd(command);
+        } catch (CliException e) {
+            Optional<String> size = e.getCause() instanceof KeeperException cause && zk.getSessionId() != 0
+                    ? ZkCliExtensions.explainSize(List.of(command.getArgArray()), cause, zk, host)
+                    : Optional.empty();
+            throw size.isEmpty() ? e : new CliException(e.getMessage() + "\n" + size.get(), e.getExitCode());
         }
     }
 

@@ -1,5 +1,6 @@
 package org.apache.zookeeper;
 
+import io.matriarch.admin.connection.BufferLimit;
 import io.matriarch.cli.Start;
 import io.matriarch.cli.contact.Context;
 import io.matriarch.cli.contact.Contexts;
@@ -44,6 +45,7 @@ final class ZkCli {
     /** Replaces {@link ZooKeeperMain#main}. */
     static void start(String[] arguments) throws IOException, InterruptedException {
         ArgumentEncoding.exitIfDamaged(arguments);
+        BufferLimit.liftFieldLimit();
         ZkCliArguments parsed = ZkCliArguments.parse(arguments);
         ScriptContexts contexts = new ScriptContexts(parsed.context());
         Context context = exitIfInvalid(() -> Optional.ofNullable(contexts.select(parsed.servers())))

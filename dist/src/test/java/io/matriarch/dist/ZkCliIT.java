@@ -96,6 +96,20 @@ class ZkCliIT {
     }
 
     @Test
+    void sizesAboveJuteMaxbuffer_areReadOrExplained() throws Exception {
+        try (TestEnsemble server = TestEnsemble.start(1)) {
+            String creates = ("create -s /q/" + "n".repeat(20_000) + "\n").repeat(60);
+            Answer answer = run(
+                    zkCli(),
+                    server,
+                    List.of(),
+                    "create /q\n" + creates + "ls /q\nset /q " + "x".repeat(2_000_000) + "\n");
+            assertThat(answer.out().length()).isGreaterThan(60 * 20_000);
+            assertThat(answer.err()).contains("2000022 bytes", "the server's jute.maxbuffer allows 1048575");
+        }
+    }
+
+    @Test
     void optionOfMatriarchShell_selectsThatShell() throws Exception {
         try (TestEnsemble server = TestEnsemble.start(1)) {
             assertThat(run(zkCli(), server, List.of("-r", "--json", "create", "/a"), ""))

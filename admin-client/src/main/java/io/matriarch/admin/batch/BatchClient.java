@@ -1,7 +1,13 @@
 package io.matriarch.admin.batch;
 
+import io.matriarch.admin.connection.Address;
+import io.matriarch.admin.connection.BufferLimit;
+import io.matriarch.admin.connection.Network;
+import io.matriarch.admin.connection.TimeLimit;
+import io.matriarch.candidate.internal.client.ServerRotation;
 import io.matriarch.wire.client.OpCode;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -16,10 +22,10 @@ import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ConnectStringParser;
+import org.apache.zookeeper.client.HostProvider;
 import org.apache.zookeeper.client.StaticHostProvider;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.common.PathUtils;
-import org.apache.zookeeper.common.ZKConfig;
 import org.apache.zookeeper.data.Stat;
 import org.apache.zookeeper.proto.ExistsRequest;
 import org.apache.zookeeper.proto.ExistsResponse;
@@ -37,8 +43,8 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("try") // the inherited close() throws InterruptedException
 public final class BatchClient extends ZooKeeper {
-    /** The largest list that a server sends. */
-    private static final int MAX_RESPONSE_BYTES = 64 << 20;
+    /** The longest that the caller waits for a name server. Later lookups run on the client's own thread. */
+    private static final int FIRST_LOOKUP_MILLIS = 1000;
 
     /** The most znodes that a server visits for one listRecursive. */
     private static final int MAX_DESCENDANTS = 100_000;
@@ -62,9 +68,15 @@ public final class BatchClient extends ZooKeeper {
     @SuppressWarnings("ArrayRecordComponent") // never compared
     public record Child(Stat stat, byte @Nullable [] data) {}
 
-    private BatchClient(String servers, int timeoutMillis, Watcher watcher, boolean isReadOnly, ZKClientConfig config)
+    private BatchClient(
+            String servers,
+            int timeoutMillis,
+            Watcher watcher,
+            boolean isReadOnly,
+            HostProvider hosts,
+            ZKClientConfig config)
             throws IOException {
-        super(servers, timeoutMillis, watcher, isReadOnly, config);
+        super(servers, timeoutMillis, watcher, isReadOnly, hosts, BufferLimit.forSession(config));
         chroot = Objects.requireNonNullElse(new ConnectStringParser(servers).getChrootPath(), "");
     }
 
@@ -83,21 +95,29 @@ public final class BatchClient extends ZooKeeper {
         chroot = "";
     }
 
-    /** Starts to connect, like ZooKeeper's constructor. The client accepts responses of 64 MB even if {@code jute.maxbuffer} is lower. */
+    /** Starts to connect, and tries all addresses of each name in turn. {@link BufferLimit#forSession} limits the responses. */
     public static BatchClient open(
             String servers, int timeoutMillis, Watcher watcher, boolean isReadOnly, ZKClientConfig config)
             throws IOException {
-        // The constructor reads the limit for responses. Callers read the same property later as the limit for
-        // requests.
-        synchronized (config) {
-            int limit = config.getInt(ZKConfig.JUTE_MAXBUFFER, ZKClientConfig.CLIENT_MAX_PACKET_LENGTH_DEFAULT);
-            config.setProperty(ZKConfig.JUTE_MAXBUFFER, Integer.toString(Math.max(limit, MAX_RESPONSE_BYTES)));
-            try {
-                return new BatchClient(servers, timeoutMillis, watcher, isReadOnly, config);
-            } finally {
-                config.setProperty(ZKConfig.JUTE_MAXBUFFER, Integer.toString(limit));
-            }
+        Thread caller = Thread.currentThread();
+        HostProvider hosts = new ServerRotation(
+                new ConnectStringParser(servers).getServerAddresses(),
+                host -> caller.equals(Thread.currentThread())
+                        ? Network.resolve(new Address(host, 1), TimeLimit.after(FIRST_LOOKUP_MILLIS))
+                                .toArray(InetAddress[]::new)
+                        : InetAddress.getAllByName(host));
+        return new BatchClient(servers, timeoutMillis, watcher, isReadOnly, hosts, config);
+    }
+
+    /** Starts to connect to this very server, even if its name stands for several. */
+    public static BatchClient open(Address server, int timeoutMillis, ZKClientConfig config) throws IOException {
+        InetAddress selected = server.selected();
+        String name = server.named().toString();
+        if (selected == null) {
+            return open(name, timeoutMillis, event -> {}, false, config);
         }
+        HostProvider hosts = new ServerRotation(List.of(server.resolve()), host -> new InetAddress[] {selected});
+        return new BatchClient(name, timeoutMillis, event -> {}, false, hosts, config);
     }
 
     /** Changes the membership like ZooKeeperAdmin, which cannot be the superclass because it has no constructor with a password. */

@@ -1,15 +1,37 @@
 package io.matriarch.admin.connection;
 
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A server's host and port. The host is resolved on each use.
+ * A server's host and port. The host is resolved on each use, unless {@link Network#serversAt} has selected one of its addresses.
  *
  * @param host a host name, or an IP address without brackets
  * @param port 1 to 65535
+ * @param selected the address of one of several servers behind {@code host}, which remains the name for TLS; null for any address
  */
-public record Address(String host, int port) {
+public record Address(String host, int port, @Nullable InetAddress selected) {
     private static final int MAX_PORT = 65535;
+
+    public Address(String host, int port) {
+        this(host, port, null);
+    }
+
+    /** Returns the address as the user named it, without a selection. */
+    public Address named() {
+        return new Address(host, port);
+    }
+
+    /** Returns another port of the same server. */
+    public Address withPort(int other) {
+        return new Address(host, other, selected);
+    }
+
+    /** Returns a host name or IP address that identifies this server alone. */
+    public String ownHost() {
+        return selected == null ? host : selected.getHostAddress();
+    }
 
     /**
      * Parses {@code host:port}. An IPv6 address must be in brackets.
@@ -51,11 +73,12 @@ public record Address(String host, int port) {
 
     /** Resolves the host. The result is unresolved if the lookup fails. */
     public InetSocketAddress resolve() {
-        return new InetSocketAddress(host, port);
+        return selected == null ? new InetSocketAddress(host, port) : new InetSocketAddress(selected, port);
     }
 
     @Override
     public String toString() {
-        return host.indexOf(':') < 0 ? host + ":" + port : "[" + host + "]:" + port;
+        String own = ownHost();
+        return own.indexOf(':') < 0 ? own + ":" + port : "[" + own + "]:" + port;
     }
 }

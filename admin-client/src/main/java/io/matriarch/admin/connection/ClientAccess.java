@@ -83,7 +83,8 @@ public record ClientAccess(ZKClientConfig settings, List<Credentials> credential
 
     /** Applies the settings and credentials to an election session. */
     public ElectionSession.Builder apply(ElectionSession.Builder session) {
-        session.clientConfig(settings);
+        BufferLimit.applyToProcess(settings);
+        session.clientConfig(BufferLimit.forSession(settings));
         credentials.forEach(one -> session.addAuth(one.scheme(), one.secret().toByteArray()));
         return session;
     }

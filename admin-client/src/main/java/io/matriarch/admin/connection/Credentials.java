@@ -1,5 +1,6 @@
 package io.matriarch.admin.connection;
 
+import io.matriarch.candidate.internal.client.SecretText;
 import io.matriarch.storage.TextFileDecoder;
 import io.matriarch.wire.Bytes;
 import java.io.IOException;
@@ -39,7 +40,7 @@ public record Credentials(String scheme, Bytes secret) {
                     + " --client-configuration");
         }
         String source = text.substring(colon + 1);
-        String secret = secretIn(source, environment);
+        String secret = secretIn(source, environment, scheme.equals("digest"));
         if (secret == null) {
             throw new IllegalArgumentException(
                     source.indexOf(':') >= 0
@@ -62,9 +63,13 @@ public record Credentials(String scheme, Bytes secret) {
     /**
      * Returns the content of the environment variable or file named {@code source}; null if neither exists.
      *
-     * @throws IllegalArgumentException if the file cannot be read, or the variable cannot be decoded
+     * @throws IllegalArgumentException if the file is unreadable or has text that looks accidental, or the variable cannot be decoded
      */
     public static @Nullable String secretIn(String source, Map<String, String> environment) {
+        return secretIn(source, environment, false);
+    }
+
+    private static @Nullable String secretIn(String source, Map<String, String> environment, boolean isPassword) {
         String variable = environment.get(source);
         if (variable != null) {
             if (variable.indexOf(REPLACEMENT) >= 0) {
@@ -75,11 +80,20 @@ public record Credentials(String scheme, Bytes secret) {
         }
         try {
             Path file = Path.of(source);
+            if (!Files.exists(file)) {
+                return null;
+            }
             // Remove the trailing newline that editors add.
-            return Files.exists(file)
-                    ? TextFileDecoder.decode(Files.readAllBytes(file), StandardCharsets.UTF_8)
-                            .replaceFirst("\\R\\z", "")
-                    : null;
+            String secret = TextFileDecoder.decode(Files.readAllBytes(file), StandardCharsets.UTF_8)
+                    .replaceFirst("\\R\\z", "");
+            SecretText.Doubt doubt = isPassword ? SecretText.inPassword(secret) : SecretText.inAny(secret);
+            if (doubt != null) {
+                throw new IllegalArgumentException(
+                        source + ", line " + doubt.line() + ": the password " + doubt.problem()
+                                + ", which would make it another password. Correct the file. If the text is meant as it is, or ACLs were"
+                                + " created with it, pass it in an environment variable, which is used unchanged");
+            }
+            return secret;
         } catch (IOException e) {
             throw new IllegalArgumentException(
                     "cannot read " + source + ": " + TextFileDecoder.describeReadError(e), e);

@@ -1,6 +1,7 @@
 package io.matriarch.admin.connection;
 
 import io.matriarch.candidate.TlsSocket;
+import io.matriarch.candidate.internal.client.HostAddresses;
 import io.matriarch.candidate.internal.client.TlsDiagnosis;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -8,7 +9,14 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,7 +59,7 @@ public record Network(
      * @throws TlsMismatchException if the TLS settings do not fit the server
      */
     public TimedConnection connect(Address address) throws IOException {
-        TimedSocket plain = connected(new TimedSocket(timeoutMillis), address, timeoutMillis);
+        TimedSocket plain = connected(() -> new TimedSocket(timeoutMillis), address, timeoutMillis);
         try {
             return new TimedConnection(
                     plain, access.isSecure() ? TlsSocket.over(plain, address.host(), access.settings()) : plain);
@@ -98,42 +106,82 @@ public record Network(
     /** Returns a diagnosis that gets the time limit for each of its connections from {@code millis}. */
     TlsDiagnosis diagnosis(Address address, LongSupplier millis) {
         return new TlsDiagnosis(
-                () -> connected(new TimedSocket(millis.getAsLong()), address, millis.getAsLong()), access.settings());
+                () -> connected(() -> new TimedSocket(millis.getAsLong()), address, millis.getAsLong()),
+                access.settings());
     }
 
     /** Opens a plaintext connection for a stream of any length. The timeout limits how long the server may be silent. */
     public Socket connectPlaintext(Address address) throws IOException {
-        return connected(new Socket(), address, timeoutMillis);
+        return connected(Socket::new, address, timeoutMillis);
     }
 
-    private <S extends Socket> S connected(S socket, Address address, long millis) throws IOException {
-        TimeLimit limit = TimeLimit.after(millis);
-        try {
-            InetSocketAddress to = resolve(address, limit);
-            if (bindAddress != null) {
-                socket.bind(new InetSocketAddress(bindAddress, 0));
+    /**
+     * Replaces each name that stands for several servers with one entry for each of its addresses. Every loop over the user's servers
+     * starts here. A name that cannot be resolved stays, so that the connection reports it.
+     */
+    public List<Address> serversAt(Collection<Address> named) {
+        TimeLimit limit = TimeLimit.after(timeoutMillis);
+        Set<Address> servers = new LinkedHashSet<>();
+        for (Address address : named) {
+            List<InetAddress> found;
+            try {
+                found = resolve(address, limit);
+            } catch (UnknownHostException e) {
+                found = List.of();
             }
-            socket.setTcpNoDelay(true);
-            socket.setSoTimeout(timeoutMillis);
-            socket.connect(to, limit.socketTimeoutMillis());
-            return socket;
-        } catch (IOException e) {
-            socket.close();
-            throw e;
+            if (HostAddresses.areSeveralServers(found)) {
+                found.forEach(one -> servers.add(new Address(address.host(), address.port(), one)));
+            } else {
+                servers.add(address);
+            }
         }
+        return List.copyOf(servers);
     }
 
-    private static InetSocketAddress resolve(Address address, TimeLimit limit) throws UnknownHostException {
-        InetSocketAddress resolved;
+    /** Tries the addresses in turn. Each gets an equal share of the remaining time, so that a silent one cannot use all of it. */
+    private <S extends Socket> S connected(Supplier<S> sockets, Address address, long millis) throws IOException {
+        TimeLimit limit = TimeLimit.after(millis);
+        List<InetAddress> found = resolve(address, limit);
+        IOException first = null;
+        for (int i = 0; i < found.size(); i++) {
+            S socket = sockets.get();
+            try {
+                if (bindAddress != null) {
+                    socket.bind(new InetSocketAddress(bindAddress, 0));
+                }
+                socket.setTcpNoDelay(true);
+                socket.setSoTimeout(timeoutMillis);
+                socket.connect(
+                        new InetSocketAddress(found.get(i), address.port()),
+                        Math.max(1, limit.socketTimeoutMillis() / (found.size() - i)));
+                return socket;
+            } catch (IOException e) {
+                socket.close();
+                first = first == null ? e : first;
+            }
+        }
+        throw Objects.requireNonNull(first);
+    }
+
+    /** Returns the selected address, or else all addresses of the host. */
+    public static List<InetAddress> resolve(Address address, TimeLimit limit) throws UnknownHostException {
+        InetAddress selected = address.selected();
+        if (selected != null) {
+            return List.of(selected);
+        }
+        String host = address.host();
         try {
-            boolean isLiteral = address.host().matches("[0-9.]+|.*:.*");
-            resolved = isLiteral ? address.resolve() : limit.call(address::resolve);
+            boolean isLiteral = host.matches("[0-9.]+|.*:.*");
+            return Stream.of(
+                            isLiteral
+                                    ? InetAddress.getAllByName(host)
+                                    : limit.call(() -> InetAddress.getAllByName(host)))
+                    .distinct()
+                    .toList();
+        } catch (UnknownHostException e) {
+            throw new UnknownHostException("cannot resolve host " + host);
         } catch (IOException e) {
-            throw new UnknownHostException("cannot resolve host " + address.host() + ": " + e.getMessage());
+            throw new UnknownHostException("cannot resolve host " + host + ": " + e.getMessage());
         }
-        if (resolved.isUnresolved()) {
-            throw new UnknownHostException("cannot resolve host " + address.host());
-        }
-        return resolved;
     }
 }

@@ -97,7 +97,8 @@ public final class SaslLogin {
         if (configured != null) {
             return configured;
         }
-        InetAddress address = InetAddress.getByName(server.host());
+        InetAddress selected = server.selected();
+        InetAddress address = selected != null ? selected : InetAddress.getByName(server.host());
         boolean isCanonical = settings.getBoolean(ZKClientConfig.ZK_SASL_CLIENT_CANONICALIZE_HOSTNAME, true)
                 && !address.getCanonicalHostName().equals(address.getHostAddress());
         return settings.getProperty(

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
@@ -26,6 +27,7 @@ public final class SessionProbe {
     private final TimeLimit limit;
     private TimeLimit nextProbe;
 
+    /** From the worst to the best. */
     private enum Verdict {
         UNREACHABLE,
         TLS_MISMATCH,
@@ -125,18 +127,26 @@ public final class SessionProbe {
             }
         }
 
+        /** A name is as usable as the best of its servers. */
         private Observation observe() {
+            // The short connect timeout must not apply to a slow name server.
+            if (address.resolve().isUnresolved()) {
+                return new Observation(Verdict.UNREACHABLE, "cannot be resolved: unknown host");
+            }
+            return network.serversAt(List.of(address)).stream()
+                    .map(this::observe)
+                    .max(Comparator.comparing(Observation::verdict))
+                    .orElseThrow();
+        }
+
+        private Observation observe(Address server) {
             Observation listening = new Observation(Verdict.MAY_OPEN, "is listening but did not open a session");
             try {
-                // The short connect timeout must not apply to a slow name server.
-                if (address.resolve().isUnresolved()) {
-                    throw new UnknownHostException(address.host());
-                }
-                network.connectPlaintext(address).close();
+                network.connectPlaintext(server).close();
                 if (latest.verdict() != Verdict.TLS_MISMATCH) {
                     latest = listening;
                 }
-                String mismatch = network.diagnosis(address, () -> TlsDiagnosis.TIMEOUT_MILLIS)
+                String mismatch = network.diagnosis(server, () -> TlsDiagnosis.TIMEOUT_MILLIS)
                         .sessionMismatch(address.host());
                 return mismatch == null ? listening : new Observation(Verdict.TLS_MISMATCH, "has a " + mismatch);
             } catch (UnknownHostException e) {

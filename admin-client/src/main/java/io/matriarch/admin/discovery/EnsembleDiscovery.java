@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,13 +27,20 @@ public final class EnsembleDiscovery {
     /** Limits how often a discovered server can replace the membership with a newer one in one query. */
     private static final int MAX_ROUNDS = 3;
 
+    private final Network network;
     private final ServerQuery query;
     private final boolean isSecure;
-    private final Map<Address, @Nullable Long> given;
+    private final Map<Address, @Nullable Long> named;
+
+    /** The servers at the {@link #named} addresses, as of the last query. */
+    private Map<Address, @Nullable Long> given;
     /** The addresses at which other members have responded, with their ids. */
     private final Map<Address, Long> discovered = new LinkedHashMap<>();
     /** Assumed addresses that proved wrong. They are not contacted again while the ensemble is serving. */
     private final Set<Address> disproved = new HashSet<>();
+
+    /** The addresses of a name that the last query has found to be no further server. */
+    private final Set<Address> redundant = new HashSet<>();
 
     private @Nullable Configuration membership;
 
@@ -44,7 +52,28 @@ public final class EnsembleDiscovery {
     public EnsembleDiscovery(Network network, Map<Address, @Nullable Long> servers) {
         this.query = new ServerQuery(network);
         this.isSecure = network.access().isSecure();
+        this.network = network;
+        this.named = new LinkedHashMap<>(servers);
         this.given = new LinkedHashMap<>(servers);
+    }
+
+    /** Replaces each name for several servers with those that respond, each once. A name stays if none of them responds. */
+    public static List<Address> distinctServers(Network network, List<Address> servers) {
+        List<Address> expanded = network.serversAt(servers);
+        if (expanded.stream().allMatch(server -> server.selected() == null)) {
+            return expanded;
+        }
+        List<ServerReport> reports = report(network, servers);
+        List<Address> distinct = new ArrayList<>();
+        for (Address name : new LinkedHashSet<>(servers)) {
+            List<Address> behind = reports.stream()
+                    .filter(server ->
+                            server.failure() == null && server.address().named().equals(name))
+                    .map(ServerReport::address)
+                    .toList();
+            distinct.addAll(behind.isEmpty() ? List.of(name) : behind);
+        }
+        return distinct;
     }
 
     /** Returns the addresses of the responding Matriarch members that are not in {@code servers}. */
@@ -57,28 +86,35 @@ public final class EnsembleDiscovery {
 
     /** Returns {@code servers}, followed by the addresses of the other members that are serving. */
     public static List<Address> withServingMembers(Network network, List<Address> servers) {
-        List<Address> all = new ArrayList<>(servers);
+        List<Address> all = new ArrayList<>(distinctServers(network, servers));
         others(network, servers).stream().filter(ServerReport::isServing).forEach(server -> all.add(server.address()));
         return all;
     }
 
     private static List<ServerReport> others(Network network, List<Address> servers) {
+        return report(network, servers).stream()
+                .filter(server -> server.failure() == null
+                        && !servers.contains(server.address().named()))
+                .toList();
+    }
+
+    private static List<ServerReport> report(Network network, List<Address> servers) {
         Map<Address, @Nullable Long> addresses = new LinkedHashMap<>();
         servers.forEach(server -> addresses.put(server, null));
-        return EnsembleReport.of(network, addresses).servers().stream()
-                .filter(server -> server.failure() == null && !servers.contains(server.address()))
-                .toList();
+        return EnsembleReport.of(network, addresses).servers();
     }
 
     /** Returns the given addresses, followed by those of the other members that have responded. */
     public List<Address> addresses() {
         List<Address> addresses = new ArrayList<>(given.keySet());
+        addresses.removeAll(redundant);
         addresses.addAll(discovered.keySet());
         return List.copyOf(addresses);
     }
 
     /** Queries the ensemble. Blocks until the slowest query completes. */
     public EnsembleReport report() {
+        resolveNames();
         Map<Address, @Nullable Long> known = new LinkedHashMap<>(given);
         known.putAll(discovered);
         List<ServerReport> servers = queryAll(known);
@@ -89,6 +125,7 @@ public final class EnsembleDiscovery {
         for (int round = 0; members != null && round < MAX_ROUNDS; round++) {
             forgetChangedMembers(members, servers);
             identify(members, servers);
+            removeSilentAliases(servers);
             servers.addAll(findOthers(members, servers));
             Configuration newest = ServerQuery.newest(servers);
             if (newest == null || newest.version() <= members.version()) {
@@ -102,9 +139,67 @@ public final class EnsembleDiscovery {
         if (servers.stream().anyMatch(server -> server.failure() == null && !known.containsKey(server.address()))) {
             refresh(servers);
         }
+        removeStandaloneAliases(servers);
         remember(servers);
+        if (members != null) {
+            restoreOwnNames(members, servers);
+        }
         servers.sort(Comparator.comparing(ServerReport::sid, Comparator.nullsLast(Comparator.naturalOrder())));
         return new EnsembleReport(List.copyOf(servers), members);
+    }
+
+    /** The addresses behind a name change while a command runs. A name that comes with a server id is that one server. */
+    private void resolveNames() {
+        List<Address> servers = network.serversAt(
+                named.keySet().stream().filter(name -> named.get(name) == null).toList());
+        Map<Address, @Nullable Long> current = new LinkedHashMap<>();
+        for (Address name : named.keySet()) {
+            List<Address> behind = servers.stream()
+                    .filter(server -> server.named().equals(name))
+                    .toList();
+            for (Address server : behind.isEmpty() ? List.of(name) : behind) {
+                current.put(server, given.getOrDefault(server, named.get(name)));
+            }
+        }
+        given = current;
+    }
+
+    /** Drops the addresses of a responding name that are down and belong to no further member, as on a host with several interfaces. */
+    private static void removeSilentAliases(List<ServerReport> servers) {
+        List<ServerReport> responding =
+                servers.stream().filter(server -> server.failure() == null).toList();
+        servers.removeIf(server -> server.failure() != null
+                && responding.stream()
+                        .anyMatch(other -> sharesName(server, other)
+                                && (server.sid() == null || Objects.equals(server.sid(), other.sid()))));
+    }
+
+    /** A standalone server has no id. Another address of its name counts as another server only if it reports other data. */
+    private static void removeStandaloneAliases(List<ServerReport> servers) {
+        for (ServerReport server : List.copyOf(servers)) {
+            if (server.isStandalone() && servers.contains(server)) {
+                servers.removeIf(other -> sharesName(server, other)
+                        && (other.failure() != null
+                                || (other.isStandalone() && other.zxid().equals(server.zxid()))));
+            }
+        }
+    }
+
+    private static boolean sharesName(ServerReport one, ServerReport other) {
+        return !one.address().equals(other.address())
+                && one.address().named().equals(other.address().named());
+    }
+
+    /** The host in a member's own server line is one server, however many addresses it has. Users know the server by that name. */
+    private static void restoreOwnNames(Configuration members, List<ServerReport> servers) {
+        servers.replaceAll(server -> {
+            Long sid = server.sid();
+            Member member = sid == null ? null : members.member(new ServerId(sid));
+            Address name = server.address().named();
+            boolean isOwn = member != null
+                    && member.addresses().stream().anyMatch(own -> own.host().equalsIgnoreCase(name.host()));
+            return isOwn ? server.identified(name, sid) : server;
+        });
     }
 
     /** Queries each server on its own daemon thread, so that an unresponsive server does not delay the others. */
@@ -260,6 +355,9 @@ public final class EnsembleDiscovery {
     }
 
     private void remember(List<ServerReport> servers) {
+        redundant.clear();
+        given.keySet().stream().filter(address -> address.selected() != null).forEach(redundant::add);
+        servers.forEach(server -> redundant.remove(server.address()));
         discovered
                 .keySet()
                 .retainAll(servers.stream().map(ServerReport::address).toList());

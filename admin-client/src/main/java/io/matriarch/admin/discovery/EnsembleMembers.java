@@ -63,7 +63,7 @@ public record EnsembleMembers(Map<Long, List<Address>> quorumAddresses, Map<Long
                                     1) + ":1");
         }
         return of(settings, zooCfg.toString(), isSecure)
-                .withWildcardsAt("localhost")
+                .withWildcardsAt(new Address("localhost", 1))
                 .clientAddresses()
                 .values()
                 .stream()
@@ -100,12 +100,12 @@ public record EnsembleMembers(Map<Long, List<Address>> quorumAddresses, Map<Long
      */
     public static EnsembleMembers query(List<Address> clientAddresses, Network network) throws CannotVerifyException {
         List<String> refusals = new ArrayList<>();
-        for (Address address : clientAddresses) {
+        for (Address address : network.serversAt(clientAddresses)) {
             try (ReadingSession session = ReadingSession.open(address, network)) {
                 Reply reply = session.call(new Request.GetData(DataTree.CONFIG, false));
                 if (reply.body() instanceof Response.Data data && data.data() != null) {
                     return parse(data.data().asUtf8(), DataTree.CONFIG + " of " + address)
-                            .withWildcardsAt(address.host());
+                            .withWildcardsAt(address);
                 }
                 refusals.add(address + " did not return the member list (" + ErrorCode.name(reply.err())
                         + "): specify a zoo.cfg with --config");
@@ -119,9 +119,9 @@ public record EnsembleMembers(Map<Long, List<Address>> quorumAddresses, Map<Long
     }
 
     /** A server may list itself with a wildcard address. That line stands for the host that has returned it. */
-    EnsembleMembers withWildcardsAt(String host) {
+    EnsembleMembers withWildcardsAt(Address server) {
         UnaryOperator<Address> reachable =
-                address -> address.host().matches("[0.:]+") ? new Address(host, address.port()) : address;
+                address -> address.host().matches("[0.:]+") ? server.withPort(address.port()) : address;
         Map<Long, List<Address>> quorum = new TreeMap<>(quorumAddresses);
         quorum.replaceAll((sid, addresses) -> addresses.stream().map(reachable).toList());
         Map<Long, Address> clients = new LinkedHashMap<>(clientAddresses);

@@ -14,19 +14,20 @@ public final class LeaseWaitProbe {
     private static final int TIMEOUT_MILLIS = 2_000;
     private static final int SLOW_MILLIS = 500;
 
-    private final ServerQuery query;
+    private final Network network;
     private final List<Address> servers;
 
     /** Creates a probe without contacting a server. */
     public LeaseWaitProbe(Network network, List<Address> servers) {
-        this.query = new ServerQuery(new Network(
-                network.bindAddress(), Math.min(network.timeoutMillis(), TIMEOUT_MILLIS), network.access()));
+        this.network =
+                new Network(network.bindAddress(), Math.min(network.timeoutMillis(), TIMEOUT_MILLIS), network.access());
         this.servers = servers;
     }
 
     /** Returns a server's warning, with the length of the wait and the way to end it; null if no server reports a wait. */
     public @Nullable String find() {
-        for (Address server : servers) {
+        ServerQuery query = new ServerQuery(network);
+        for (Address server : network.serversAt(servers)) {
             for (String warning : query.warnings(server)) {
                 if (LeaseWait.isWarning(warning)) {
                     return warning;

@@ -70,7 +70,7 @@ final class MemberLocator {
     @Nullable
     Member onHostOf(Address address) {
         return only(members.members().values().stream()
-                .filter(member -> declared(member) == null && isOn(member, address.host()))
+                .filter(member -> declared(member) == null && isOn(member, address.ownHost()))
                 .toList());
     }
 
@@ -124,7 +124,7 @@ final class MemberLocator {
         }
         return address.port() == DEFAULT_CLIENT_PORT
                 || member.hasWildcard()
-                || isOn(member, address.host())
+                || isOn(member, address.ownHost())
                 || (isLocal(address.host()) && isLocal(hostOf(member)));
     }
 
@@ -155,7 +155,7 @@ final class MemberLocator {
 
     /** Returns whether both addresses name the same port of the same host. */
     boolean isSame(Address one, Address other) {
-        return one.port() == other.port() && isSameHost(one.host(), other.host());
+        return one.port() == other.port() && isSameHost(one.ownHost(), other.ownHost());
     }
 
     private boolean isSameHost(String one, String other) {

@@ -105,8 +105,12 @@ public record ServerReport(
     }
 
     ServerReport withSid(long known) {
+        return identified(address, known);
+    }
+
+    ServerReport identified(Address at, @Nullable Long known) {
         return new ServerReport(
-                address,
+                at,
                 known,
                 failure,
                 version,

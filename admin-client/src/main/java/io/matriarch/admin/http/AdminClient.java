@@ -3,6 +3,7 @@ package io.matriarch.admin.http;
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.Credentials;
 import io.matriarch.admin.connection.Network;
 import io.matriarch.admin.connection.TimeLimit;
@@ -13,8 +14,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
+import java.net.InetAddress;
 import java.net.ProtocolException;
 import java.net.Proxy;
+import java.net.ProxySelector;
+import java.net.Socket;
 import java.net.URI;
 import java.net.URL;
 import java.nio.channels.Channels;
@@ -22,6 +26,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import javax.net.ssl.HttpsURLConnection;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +46,12 @@ public final class AdminClient {
 
     private static final int CHUNK_BYTES = 1 << 16;
 
+    static {
+        // A request to a selected address keeps the name in its Host header, by which a proxy may route it.
+        System.getProperties().putIfAbsent("sun.net.http.allowRestrictedHeaders", "true");
+    }
+
+    private final AdminUrl server;
     private final String commands;
     private final Network network;
 
@@ -59,6 +70,12 @@ public final class AdminClient {
 
     /** @param url the admin port, with the path of its commands unless that is {@code /commands} */
     public AdminClient(URI url, Network network) {
+        this(new AdminUrl(url, null), network);
+    }
+
+    public AdminClient(AdminUrl server, Network network) {
+        this.server = server;
+        URI url = server.url();
         String base = url.toString().replaceFirst("/+$", "");
         this.commands = url.getPath().matches("/*") ? base + "/commands" : base;
         this.network = network;
@@ -80,8 +97,11 @@ public final class AdminClient {
 
     /** Runs a command with the caller's credentials. */
     Reply getAsCaller(String command) throws IOException {
-        HttpURLConnection connection =
-                configured((HttpURLConnection) url(command).openConnection(), network.timeoutMillis());
+        ProxySelector proxies = ProxySelector.getDefault();
+        boolean isDirect = proxies == null || proxies.select(server.url()).equals(List.of(Proxy.NO_PROXY));
+        HttpURLConnection connection = isDirect
+                ? open(command, network.timeoutMillis())
+                : configured((HttpURLConnection) url(command).openConnection(), network.timeoutMillis());
         Credentials credentials = network.access().adminCredentials();
         if (credentials != null) {
             authorize(
@@ -201,7 +221,32 @@ public final class AdminClient {
     }
 
     private HttpURLConnection open(String command, int readTimeoutMillis) throws IOException {
-        return configured((HttpURLConnection) url(command).openConnection(Proxy.NO_PROXY), readTimeoutMillis);
+        URL url = url(command);
+        InetAddress selected = selectAddress();
+        if (selected != null && url.getProtocol().equals("http")) {
+            Address at = new Address(url.getHost(), server.address().port(), selected);
+            HttpURLConnection connection = (HttpURLConnection)
+                    URI.create("http://" + at + url.getFile()).toURL().openConnection(Proxy.NO_PROXY);
+            connection.setRequestProperty("Host", url.getAuthority());
+            return configured(connection, readTimeoutMillis);
+        }
+        HttpURLConnection connection =
+                configured((HttpURLConnection) url.openConnection(Proxy.NO_PROXY), readTimeoutMillis);
+        if (selected != null && connection instanceof HttpsURLConnection https) {
+            https.setSSLSocketFactory(new SelectedAddressSockets(https.getSSLSocketFactory(), selected));
+        }
+        return connection;
+    }
+
+    /** Returns null if the host has only one address. The JDK's client would try only the first of several. */
+    private @Nullable InetAddress selectAddress() throws IOException {
+        Address address = server.address();
+        if (Network.resolve(address, TimeLimit.after(network.timeoutMillis())).size() == 1) {
+            return server.selected();
+        }
+        try (Socket probe = network.connectPlaintext(address)) {
+            return probe.getInetAddress();
+        }
     }
 
     private URL url(String command) throws IOException {
@@ -265,6 +310,7 @@ public final class AdminClient {
 
     @Override
     public String toString() {
-        return commands;
+        InetAddress selected = server.selected();
+        return selected == null ? commands : commands + " at " + selected.getHostAddress();
     }
 }

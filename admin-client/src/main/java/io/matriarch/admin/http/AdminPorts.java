@@ -18,10 +18,17 @@ public final class AdminPorts {
 
     private AdminPorts() {}
 
+    /** Returns the servers behind the {@code given} URLs, or without any, the admin ports of {@code servers}. */
+    public static List<AdminUrl> of(List<URI> given, List<Address> servers, ClientAccess access) {
+        return given.isEmpty()
+                ? of(servers, access)
+                : AdminUrl.serversAt(given, new Network(null, TIMEOUT_MILLIS, access));
+    }
+
     /** Queries all servers at once. Omits a server that is down, runs ZooKeeper or has no admin port. */
-    public static List<URI> of(List<Address> servers, ClientAccess access) {
+    public static List<AdminUrl> of(List<Address> servers, ClientAccess access) {
         Network network = new Network(null, TIMEOUT_MILLIS, access);
-        List<CompletableFuture<Optional<URI>>> queries = servers.stream()
+        List<CompletableFuture<Optional<AdminUrl>>> queries = network.serversAt(servers).stream()
                 .map(server -> CompletableFuture.supplyAsync(
                         () -> query(network, server), task -> new Thread(task, "history-query").start()))
                 .toList();
@@ -32,7 +39,7 @@ public final class AdminPorts {
                 .toList();
     }
 
-    private static Optional<URI> query(Network network, Address server) {
+    private static Optional<AdminUrl> query(Network network, Address server) {
         try {
             URI own = new URI(new JsonMapper()
                     .readTree(FourLetterWord.send(network, server, "peer"))
@@ -46,8 +53,17 @@ public final class AdminPorts {
             boolean isLocal = host.matches("[0.]+|\\[[0:]+1?]|localhost|127\\.0\\.0\\.1");
             return Optional.of(
                     isLocal
-                            ? new URI(own.getScheme(), null, server.host(), own.getPort(), own.getPath(), null, null)
-                            : own);
+                            ? new AdminUrl(
+                                    new URI(
+                                            own.getScheme(),
+                                            null,
+                                            server.host(),
+                                            own.getPort(),
+                                            own.getPath(),
+                                            null,
+                                            null),
+                                    server.selected())
+                            : new AdminUrl(own, null));
         } catch (IOException | URISyntaxException e) {
             return Optional.empty();
         }

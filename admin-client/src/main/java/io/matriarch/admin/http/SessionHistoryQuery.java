@@ -11,7 +11,6 @@ import io.matriarch.server.history.SessionHistory;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.text.Hex;
 import java.io.IOException;
-import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -27,7 +26,7 @@ public final class SessionHistoryQuery {
     private final AdminClient admin;
     private final long session;
 
-    public SessionHistoryQuery(URI url, ClientAccess access, long session) {
+    public SessionHistoryQuery(AdminUrl url, ClientAccess access, long session) {
         this.admin = new AdminClient(url, new Network(null, TIMEOUT_MILLIS, access));
         this.session = session;
     }

@@ -24,12 +24,14 @@ public final class SessionRecordQuery {
     /**
      * Passes each entry of the record to {@code entries}.
      *
-     * @param url the admin port's URL, with a path only if {@code admin.commandURL} is not the default
+     * @param server the admin port's URL, with a path only if {@code admin.commandURL} is not the default
      * @throws IOException with a message for the operator
      */
-    public static void read(URI url, ClientAccess access, Consumer<SessionClient> entries) throws IOException {
+    public static void read(AdminUrl server, ClientAccess access, Consumer<SessionClient> entries) throws IOException {
+        URI url = server.url();
         String path = url.getRawPath().replaceFirst("(/session_record)?/?$", "/");
-        AdminClient admin = new AdminClient(url.resolve(path), new Network(null, TIMEOUT_MILLIS, access));
+        AdminClient admin = new AdminClient(
+                new AdminUrl(url.resolve(path), server.selected()), new Network(null, TIMEOUT_MILLIS, access));
         for (long next = 0; ; ) {
             long from = next;
             JsonNode page = fields(() -> admin.sessionRecord(from), "entries", "this server keeps no session record");

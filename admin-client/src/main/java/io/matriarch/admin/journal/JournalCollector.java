@@ -23,7 +23,7 @@ public final class JournalCollector {
     public List<Journal> collect(Network network, List<Address> named, List<Path> dataDirs) {
         List<Journal> journals = new ArrayList<>();
 
-        List<Address> addresses = new ArrayList<>(named);
+        List<Address> addresses = new ArrayList<>(EnsembleDiscovery.distinctServers(network, named));
         addresses.addAll(EnsembleDiscovery.otherMatriarchMembers(network, named));
         for (Address server : addresses) {
             try {

@@ -1,12 +1,12 @@
 package io.matriarch.admin.member;
 
+import io.matriarch.admin.batch.BatchClient;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.admin.connection.TimeLimit;
 import java.io.IOException;
 import java.util.function.Consumer;
 import org.apache.zookeeper.KeeperException;
-import org.apache.zookeeper.admin.ZooKeeperAdmin;
 import org.jspecify.annotations.Nullable;
 
 /** The deadline and the progress messages of one operation on an ensemble. */
@@ -28,7 +28,7 @@ public final class StepRunner {
     /** Like {@link Attempt}, with a session. */
     public interface SessionAttempt {
         @Nullable
-        String obstacle(ZooKeeperAdmin client) throws KeeperException, OperationException, InterruptedException;
+        String obstacle(BatchClient client) throws KeeperException, OperationException, InterruptedException;
     }
 
     public StepRunner(TimeLimit limit, Consumer<String> steps) {
@@ -66,8 +66,7 @@ public final class StepRunner {
             throws OperationException, InterruptedException {
         int timeoutMillis = (int) Math.max(1, Math.min(SESSION_MILLIS, leftMillis()));
         try {
-            ZooKeeperAdmin client =
-                    new ZooKeeperAdmin(server.toString(), timeoutMillis, event -> {}, access.settings());
+            BatchClient client = BatchClient.open(server, timeoutMillis, access.settings());
             try {
                 access.authenticate(client);
                 return attempt.obstacle(client);

@@ -76,7 +76,7 @@ public final class ObserverConnection implements Closeable {
         List<String> refusals = new ArrayList<>();
         Map<Long, String> ifLeading = new HashMap<>();
         for (Map.Entry<Long, List<Address>> member : servers.entrySet()) {
-            for (Address address : member.getValue()) {
+            for (Address address : connector.serversAt(member.getValue())) {
                 ObserverConnection unused = null;
                 boolean isGreeting = false;
                 try {

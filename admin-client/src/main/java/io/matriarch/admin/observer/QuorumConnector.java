@@ -120,6 +120,10 @@ public final class QuorumConnector {
         }
     }
 
+    List<Address> serversAt(List<Address> named) {
+        return network.serversAt(named);
+    }
+
     Socket connect(Address address) throws IOException {
         return network.connectPlaintext(address);
     }

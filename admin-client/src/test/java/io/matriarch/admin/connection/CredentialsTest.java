@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code --auth} takes secrets from files and the environment, and from nowhere else. */
 class CredentialsTest {
@@ -26,11 +27,34 @@ class CredentialsTest {
                 .isEqualTo("ann:se:cret");
         Path file = directory.resolve("secret");
         for (String end : new String[] {"", "\n", "\r\n"}) {
-            Files.writeString(file, "\uFEFFann:sécret " + end, StandardCharsets.UTF_8);
+            Files.writeString(file, "\uFEFFann:sé cr#t" + end, StandardCharsets.UTF_8);
             assertThat(Credentials.parse("digest:" + file, ENVIRONMENT).secret().asUtf8())
-                    .isEqualTo("ann:sécret ");
+                    .isEqualTo("ann:sé cr#t");
         }
         assertThat(Credentials.parse("digest:" + file, ENVIRONMENT)).hasToString("digest:***");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ann:hidden\n\n",
+                "ann:hidden \n",
+                "ann:hidden\u00a0",
+                "\nann:hidden",
+                " ann:hidden",
+                "# billing\nann:hidden",
+                "ann:hidden # billing",
+                "\"ann:hidden\"",
+                "ann:'hidden'",
+                "ann: hidden"
+            })
+    void doubtfulFile_isRejected_andAVariableKeepsItsIdentity(String text) throws IOException {
+        Path file = Files.writeString(directory.resolve("secret"), text);
+        assertThatThrownBy(() -> Credentials.parse("digest:" + file, ENVIRONMENT))
+                .hasMessageContainingAll(file + ", line ", "environment variable")
+                .hasMessageNotContaining("hidden");
+        assertThat(Credentials.parse("digest:V", Map.of("V", text)).secret().asUtf8())
+                .isEqualTo(text);
     }
 
     @ParameterizedTest

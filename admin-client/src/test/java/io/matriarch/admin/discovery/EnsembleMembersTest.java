@@ -34,7 +34,7 @@ class EnsembleMembersTest {
     void aWildcardStandsForTheHostThatWasQueried() throws Exception {
         EnsembleMembers members = EnsembleMembers.parse(
                         "server.1=0.0.0.0:2888:3888;2181\nserver.2=zk2:2888:3888;2181", "here")
-                .withWildcardsAt("zk1");
+                .withWildcardsAt(new Address("zk1", 2181));
         assertThat(members.quorumAddresses().values())
                 .containsExactly(List.of(new Address("zk1", 2888)), List.of(new Address("zk2", 2888)));
         assertThat(members.clientAddresses().get(1L)).isEqualTo(new Address("zk1", 2181));

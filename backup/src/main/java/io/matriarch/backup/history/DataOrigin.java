@@ -3,6 +3,7 @@ package io.matriarch.backup.history;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.admin.http.AdminPorts;
+import io.matriarch.admin.http.AdminUrl;
 import io.matriarch.admin.http.SessionHistoryQuery;
 import io.matriarch.server.history.SessionHistory.Mark;
 import io.matriarch.wire.txn.TxnHeader;
@@ -24,7 +25,7 @@ public record DataOrigin(String members, @Nullable TxnHeader newestSession) {
             return false;
         }
         Mark opened = new Mark(newestSession.zxid(), newestSession.timeMillis());
-        for (URI admin : adminUrls.isEmpty() ? AdminPorts.of(servers, access) : adminUrls) {
+        for (AdminUrl admin : AdminPorts.of(adminUrls, servers, access)) {
             try {
                 if (opened.equals(new SessionHistoryQuery(admin, access, newestSession.clientId())
                         .history()

@@ -6,6 +6,7 @@ import io.matriarch.admin.connection.Network;
 import io.matriarch.admin.discovery.EnsembleReport;
 import io.matriarch.admin.discovery.ServerReport;
 import io.matriarch.admin.http.AdminPorts;
+import io.matriarch.admin.http.AdminUrl;
 import io.matriarch.admin.http.SessionHistoryQuery;
 import io.matriarch.admin.http.SessionRecordQuery;
 import io.matriarch.admin.report.SuggestedCommands;
@@ -106,19 +107,20 @@ public final class SessionLookup {
 
     /** Adds the running servers. Without {@code adminUrls}, it discovers the other members and their admin ports. */
     public void query(Network network, List<Address> named, List<URI> adminUrls) {
-        (adminUrls.isEmpty() ? discover(network, named) : adminUrls).forEach(this::query);
+        (adminUrls.isEmpty() ? discover(network, named) : AdminUrl.serversAt(adminUrls, network)).forEach(this::query);
         failures.forEach((failure, ports) -> notes.accept(
                 "cannot " + failure.action() + " " + String.join(", ", ports) + ": " + failure.reason() + "."));
         failures.clear();
     }
 
-    private List<URI> discover(Network network, List<Address> named) {
+    private List<AdminUrl> discover(Network network, List<Address> named) {
         Map<Address, @Nullable Long> addresses = new LinkedHashMap<>();
         named.forEach(address -> addresses.put(address, null));
         // Servers on one host report the same default port.
-        Set<URI> all = new LinkedHashSet<>();
+        Set<AdminUrl> all = new LinkedHashSet<>();
         for (ServerReport server : EnsembleReport.of(network, addresses).servers()) {
-            List<URI> ports = server.failure() == null ? AdminPorts.of(List.of(server.address()), access) : List.of();
+            List<AdminUrl> ports =
+                    server.failure() == null ? AdminPorts.of(List.of(server.address()), access) : List.of();
             if (ports.isEmpty()) {
                 notes.accept(server.address()
                         + (server.failure() == null
@@ -130,7 +132,7 @@ public final class SessionLookup {
         return List.copyOf(all);
     }
 
-    private void query(URI admin) {
+    private void query(AdminUrl admin) {
         SessionHistoryQuery query = new SessionHistoryQuery(admin, access, session);
         String action = "query";
         try {

@@ -2,6 +2,7 @@ package io.matriarch.backup.history;
 
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.http.AdminPorts;
+import io.matriarch.admin.http.AdminUrl;
 import io.matriarch.admin.http.SessionRecordQuery;
 import io.matriarch.backup.archive.ArchiveException;
 import io.matriarch.backup.archive.SourceConfig;
@@ -39,7 +40,7 @@ final class SessionRecordLoader {
         read(dataDir(source));
         for (String other : sources.records()) {
             if (other.matches("(?i)https?://.*")) {
-                fetch(uri(other));
+                AdminPorts.of(List.of(uri(other)), List.of(), sources.access()).forEach(this::fetch);
                 continue;
             }
             Path dataDir = dataDir(Path.of(other));
@@ -65,13 +66,12 @@ final class SessionRecordLoader {
             throw new InvalidQueryException("Invalid --servers '" + servers + "': expected host:port[,host:port...].");
         }
 
-        for (URI admin :
-                sources.adminUrls().isEmpty() ? AdminPorts.of(addresses, sources.access()) : sources.adminUrls()) {
+        for (AdminUrl admin : AdminPorts.of(sources.adminUrls(), addresses, sources.access())) {
             fetch(admin);
         }
     }
 
-    private void fetch(URI admin) {
+    private void fetch(AdminUrl admin) {
         try {
             SessionRecordQuery.read(admin, sources.access(), clients::add);
         } catch (IOException e) {

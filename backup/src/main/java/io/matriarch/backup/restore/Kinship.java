@@ -133,7 +133,7 @@ enum Kinship {
 
     private static EnsembleId idOf(LiveEnsemble live, Consumer<String> warnings) {
         boolean isDenied = false;
-        for (Address server : live.servers()) {
+        for (Address server : live.quickNetwork().serversAt(live.servers())) {
             try {
                 Matcher id = ID.matcher(FourLetterWord.send(live.quickNetwork(), server, "peer"));
                 if (id.find()) {

@@ -8,6 +8,7 @@ import io.matriarch.admin.discovery.EnsembleReport;
 import io.matriarch.admin.discovery.ServerReport;
 import io.matriarch.admin.http.AdminClient;
 import io.matriarch.admin.http.AdminPorts;
+import io.matriarch.admin.http.AdminUrl;
 import io.matriarch.server.config.AdminSettings;
 import io.matriarch.wire.Zxid;
 import java.io.IOException;
@@ -34,7 +35,7 @@ final class LeaderLocator {
 
     /** Tries the target's admin ports or, if it has none, the one that the leader reports, and then the default port on its host. */
     Found find() throws IOException {
-        List<URI> urls = live.target().adminUrls();
+        List<AdminUrl> urls = AdminUrl.serversAt(live.target().adminUrls(), network);
         ServerReport leader = leader();
         if (!leader.version().toLowerCase(Locale.ROOT).contains("matriarch")) {
             throw new RestoreException(
@@ -45,12 +46,14 @@ final class LeaderLocator {
         URI usual = URI.create((network.access().isSecure() ? "https://" : "http://")
                 + new Address(leader.address().host(), AdminSettings.DEFAULT_PORT));
         if (urls.isEmpty()) {
-            urls = Stream.concat(AdminPorts.of(List.of(leader.address()), network.access()).stream(), Stream.of(usual))
+            urls = Stream.concat(
+                            AdminPorts.of(List.of(leader.address()), network.access()).stream(),
+                            Stream.of(new AdminUrl(usual, leader.address().selected())))
                     .distinct()
                     .toList();
         }
         StringBuilder reasons = new StringBuilder();
-        for (URI url : urls) {
+        for (AdminUrl url : urls) {
             AdminClient admin = new AdminClient(url, network);
             try {
                 return new Found(admin, requireLeader(admin, leader.address()));

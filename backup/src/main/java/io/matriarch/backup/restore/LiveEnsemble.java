@@ -1,6 +1,8 @@
 package io.matriarch.backup.restore;
 
+import io.matriarch.admin.batch.BatchClient;
 import io.matriarch.admin.connection.Address;
+import io.matriarch.admin.connection.BufferLimit;
 import io.matriarch.admin.connection.Network;
 import io.matriarch.admin.connection.SessionProbe;
 import io.matriarch.admin.connection.TimeLimit;
@@ -18,7 +20,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooKeeper;
-import org.apache.zookeeper.common.ZKConfig;
 import org.jspecify.annotations.Nullable;
 
 /** A client session with the running ensemble that survives lost connections and expiry. Paths are absolute, without a chroot. */
@@ -37,9 +38,6 @@ final class LiveEnsemble implements LiveTree.Session, AutoCloseable {
         this.target = target;
         this.servers = target.servers();
         this.network = target.network();
-        // A list of children can be much larger than any request.
-        int maxResponseBytes = Math.max(target.maxRequestBytes(), Network.MAX_LENGTH_BYTES);
-        network.access().settings().setProperty(ZKConfig.JUTE_MAXBUFFER, Integer.toString(maxResponseBytes));
     }
 
     RestoreTarget target() {
@@ -66,7 +64,7 @@ final class LiveEnsemble implements LiveTree.Session, AutoCloseable {
 
     static Optional<Zxid> lastZxid(Network network, List<Address> addresses) {
         List<Zxid> reported = new ArrayList<>();
-        for (Address server : addresses) {
+        for (Address server : network.serversAt(addresses)) {
             try {
                 reported.add(LeaderLocator.zxidOf(network, server));
             } catch (IOException e) {
@@ -78,6 +76,11 @@ final class LiveEnsemble implements LiveTree.Session, AutoCloseable {
 
     LiveTree tree() {
         return new LiveTree(this);
+    }
+
+    @Override
+    public BufferLimit bufferLimit() {
+        return new BufferLimit(network.access().settings(), toString());
     }
 
     @Override
@@ -100,10 +103,11 @@ final class LiveEnsemble implements LiveTree.Session, AutoCloseable {
         while (true) {
             ZooKeeper open = client;
             if (open == null || open.getState() == ZooKeeper.States.CLOSED) {
-                open = new ZooKeeper(
+                open = BatchClient.open(
                         toString(),
                         SESSION_TIMEOUT_MILLIS,
                         event -> {},
+                        false,
                         network.access().settings());
                 network.access().authenticate(open);
                 client = open;

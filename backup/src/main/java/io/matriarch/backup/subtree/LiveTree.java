@@ -1,5 +1,6 @@
 package io.matriarch.backup.subtree;
 
+import io.matriarch.admin.connection.BufferLimit;
 import io.matriarch.admin.report.LimitHints;
 import io.matriarch.wire.Bytes;
 import java.io.IOException;
@@ -38,6 +39,9 @@ public final class LiveTree {
 
         /** This client's jute.maxbuffer, which is probably that of the servers. */
         int maxRequestBytes();
+
+        /** Returns what explains a connection that is lost because of a size. */
+        BufferLimit bufferLimit();
     }
 
     /** Requests that are safe to repeat. */
@@ -75,10 +79,11 @@ public final class LiveTree {
                             e.code(), "Cannot " + what + ": " + e.getMessage() + "; " + LimitHints.LARGE_LISTING + ".");
                 }
                 if (!isLost(e.code()) || attempt == MAX_ATTEMPTS) {
+                    String size = e.code() == Code.CONNECTIONLOSS && e.getPath() != null
+                            ? BufferLimit.explainLostRead(session.client(), e.getPath())
+                            : null;
                     throw new SubtreeException(
-                            e.code(),
-                            "Cannot " + what + ": " + e.getMessage() + ". If a znode is larger than 1 MB, set"
-                                    + " -Djute.maxbuffer in JVMFLAGS to the servers' value.");
+                            e.code(), "Cannot " + what + ": " + (size == null ? e.getMessage() : size) + ".");
                 }
             }
         }

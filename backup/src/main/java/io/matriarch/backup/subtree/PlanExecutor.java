@@ -278,11 +278,14 @@ public final class PlanExecutor {
             }
         }
         live.session().synced();
+        String size = live.session().bufferLimit().explainLostWrite(change.createBytes());
         fail(
                 change,
                 Code.CONNECTIONLOSS,
-                "the server closed the connection on each attempt; check that its jute.maxbuffer allows "
-                        + change.dataBytes() + " bytes of data"
+                "the server closed the connection on each attempt; "
+                        + (size != null
+                                ? size
+                                : "check that its jute.maxbuffer allows " + change.dataBytes() + " bytes of data")
                         + (hasData && acls.interim(change.acl()) == null ? ", and add --auth digest:FILE" : ""));
     }
 

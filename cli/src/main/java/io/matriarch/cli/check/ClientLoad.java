@@ -3,9 +3,9 @@ package io.matriarch.cli.check;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.FourLetterWord;
 import io.matriarch.admin.connection.Network;
+import io.matriarch.admin.discovery.EnsembleDiscovery;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -31,7 +31,7 @@ public record ClientLoad(
     static ClientLoad query(Network network, List<Address> servers) {
         StringBuilder responses = new StringBuilder();
         List<String> errors = new ArrayList<>();
-        for (Address server : new LinkedHashSet<>(servers)) {
+        for (Address server : EnsembleDiscovery.distinctServers(network, servers)) {
             try {
                 String summary = FourLetterWord.send(network, server, "srvr");
                 if (sum(summary, "Connections:") == null) {

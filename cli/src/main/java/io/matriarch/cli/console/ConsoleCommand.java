@@ -1,5 +1,6 @@
 package io.matriarch.cli.console;
 
+import io.matriarch.admin.connection.BufferLimit;
 import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.admin.connection.Credentials;
 import io.matriarch.admin.connection.Network;
@@ -118,6 +119,7 @@ public final class ConsoleCommand implements Callable<Integer> {
         }
         Network network = servers.network(null);
         ClientAccess access = network.access();
+        BufferLimit.applyToProcess(access.settings());
         if (password == null
                 && (!access.isAnonymous()
                         || access.settings().getProperty("zookeeper.ssl.keyStore.location") != null)) {

@@ -1,15 +1,10 @@
 package io.matriarch.cli.contact;
 
 import io.matriarch.candidate.TlsSocket;
-import io.matriarch.storage.TextFileDecoder;
+import io.matriarch.candidate.internal.client.ClientKeys;
 import java.io.IOException;
-import java.io.StringReader;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Properties;
-import java.util.TreeMap;
 import org.apache.zookeeper.client.ZKClientConfig;
 
 /** Turns properties into the settings of ZooKeeper's client. Errors are IllegalArgumentExceptions that start with {@code origin}. */
@@ -19,18 +14,15 @@ final class ClientProperties {
     private ClientProperties() {}
 
     static Map<String, String> read(String origin, Path file) {
-        Properties lines = new Properties();
-        try {
-            lines.load(new StringReader(TextFileDecoder.decode(Files.readAllBytes(file), StandardCharsets.UTF_8)));
-        } catch (IOException e) {
-            throw new IllegalArgumentException(origin + ": " + TextFileDecoder.describeReadError(e), e);
-        } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(origin + ": " + e.getMessage(), e);
-        }
-        Map<String, String> values = new TreeMap<>();
-        lines.stringPropertyNames()
-                .forEach(key -> values.put(key, lines.getProperty(key).strip()));
-        return values;
+        SettingsFile settings = SettingsFile.read(origin, file);
+        settings.values().forEach((key, value) -> {
+            String problem = ClientKeys.problem(key, value);
+            if (problem != null) {
+                throw new IllegalArgumentException(
+                        origin + ", line " + settings.lines().get(key) + ": " + problem);
+            }
+        });
+        return settings.values();
     }
 
     /** Returns the settings from the system properties and {@code values}, which take precedence. */
@@ -48,6 +40,13 @@ final class ClientProperties {
             }
             settings.setProperty(key, value);
         });
+        // The files are checked already, so only a system property can be at fault.
+        String size = settings.getProperty(ZKClientConfig.JUTE_MAXBUFFER);
+        String mistake = size == null ? null : ClientKeys.problem(ZKClientConfig.JUTE_MAXBUFFER, size.strip());
+        mistake = mistake != null ? mistake : ClientKeys.problem(settings);
+        if (mistake != null) {
+            throw new IllegalArgumentException("JVMFLAGS: " + mistake);
+        }
         if (settings.getBoolean(ZKClientConfig.SECURE_CLIENT)
                 && settings.getProperty(ZKClientConfig.ZOOKEEPER_CLIENT_CNXN_SOCKET) == null) {
             // Compat: the client's default socket ignores the TLS setting and would connect in plaintext.

@@ -4,6 +4,7 @@ import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.admin.connection.Credentials;
 import io.matriarch.admin.discovery.EnsembleMembers;
+import io.matriarch.candidate.internal.client.ClientKeys;
 import io.matriarch.server.config.ToolConfig;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -28,12 +29,18 @@ public final class Context {
 
     private final Path file;
     private final Map<String, String> values = new TreeMap<>();
+    private final Map<String, Integer> lines;
     private final List<Address> addresses;
     private final List<URI> adminUrls;
 
-    Context(Path file, Map<String, String> lines) {
+    Context(Path file, Map<String, String> settings) {
+        this(file, new SettingsFile(settings, Map.of()));
+    }
+
+    private Context(Path file, SettingsFile settings) {
         this.file = file;
-        lines.forEach(this::add);
+        this.lines = settings.lines();
+        settings.values().forEach(this::add);
         addresses = parseServers();
         adminUrls = list(ContextKeys.ADMIN_URLS).map(this::parseUrl).toList();
     }
@@ -42,21 +49,18 @@ public final class Context {
     public static Context read(Path fileOrDirectory) {
         Path file = (Files.isDirectory(fileOrDirectory) ? fileOrDirectory.resolve(FILE_NAME) : fileOrDirectory)
                 .toAbsolutePath();
-        Map<String, String> lines = ClientProperties.read("context " + file, file);
-        if (lines.isEmpty()) {
+        SettingsFile settings = SettingsFile.read("context " + file, file);
+        if (settings.values().isEmpty()) {
             throw new IllegalArgumentException(
                     "context " + file + ": the file has no settings; expected at least " + ContextKeys.SERVERS);
         }
-        return new Context(file, lines);
+        return new Context(file, settings);
     }
 
     private void add(String key, String value) {
-        String problem = ContextKeys.problem(key);
+        String problem = ContextKeys.problem(key, value);
         if (problem != null) {
-            throw new IllegalArgumentException(this + ": " + problem);
-        } else if (key.equals(ContextKeys.SECURE) && !value.matches("(?i)true|false")) {
-            // ZooKeeper's client treats any other value as false, and would send the credentials in plaintext.
-            throw invalid(key, "expected true or false, not '" + value + "'");
+            throw new IllegalArgumentException(placeOf(key) + ": " + problem);
         } else if (!value.isEmpty()) {
             values.put(key, ContextKeys.isFile(key) ? file.resolveSibling(value).toString() : value);
         }
@@ -71,7 +75,8 @@ public final class Context {
         values.put(ContextKeys.SERVERS, text);
         try {
             if (!text.matches("[\\w.:,%\\[\\]-]+(/\\S*)?")) {
-                throw new IllegalArgumentException("expected HOST:PORT[,HOST:PORT...][/CHROOT], not '" + text + "'");
+                throw new IllegalArgumentException(
+                        "expected HOST:PORT[,HOST:PORT...][/CHROOT], not '" + text.replaceFirst(".*@", "***@") + "'");
             } else if (text.contains("/")) {
                 PathUtils.validatePath(text.substring(text.indexOf('/')));
             }
@@ -159,11 +164,17 @@ public final class Context {
                         key,
                         value
                                 + (Files.notExists(Path.of(value))
-                                        ? " does not exist"
+                                        ? " does not exist" + extraText(value)
                                         : " is not readable by this user"));
             }
         });
         return selected;
+    }
+
+    private static String extraText(String path) {
+        String extra =
+                path.matches(".*[\"']") ? "the value includes its quotes; remove them" : ClientKeys.extraText(path);
+        return extra == null ? "" : "; " + extra;
     }
 
     List<Credentials> credentials() {
@@ -212,7 +223,11 @@ public final class Context {
     }
 
     private IllegalArgumentException invalid(String key, String problem) {
-        return new IllegalArgumentException(this + ": " + key + ": " + problem);
+        return new IllegalArgumentException(placeOf(key) + ": " + key + ": " + problem);
+    }
+
+    private String placeOf(String key) {
+        return lines.containsKey(key) ? this + ", line " + lines.get(key) : toString();
     }
 
     @Override

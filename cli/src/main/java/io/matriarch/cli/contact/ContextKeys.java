@@ -1,5 +1,6 @@
 package io.matriarch.cli.contact;
 
+import io.matriarch.candidate.internal.client.ClientKeys;
 import io.matriarch.server.config.ToolConfig;
 import java.util.List;
 import java.util.Set;
@@ -65,16 +66,29 @@ final class ContextKeys {
         return KNOWN.contains(key) && !key.endsWith(".password");
     }
 
-    /** Returns why the key is invalid; null if it is valid. */
-    static @Nullable String problem(String key) {
-        if (KNOWN.contains(key)) {
+    /** Returns why the setting is invalid; null if it is valid. */
+    static @Nullable String problem(String key, String value) {
+        String problem = ClientKeys.problem(key, value);
+        if (problem != null) {
+            return problem;
+        } else if (value.isEmpty() && List.of(AUTH, ACL, JAAS, QUORUM_JAAS).contains(key)) {
+            return key + " is empty; give it a value, or remove the line";
+        } else if (key.matches("sslQuorum|ssl\\.quorum\\.(hostnameVerification|crl|ocsp)|quorum\\.auth\\.\\w+Sasl")) {
+            return ClientKeys.switchProblem(key, value);
+        } else if (List.of(SERVERS, ADMIN_URLS, ACL).contains(key)) {
+            String extra = ClientKeys.extraText(value);
+            return extra == null ? null : key + ": " + extra;
+        } else if (KNOWN.contains(key) || ClientKeys.isKnown(key)) {
             return null;
         }
         String nearest = ToolConfig.similarKey(key, KNOWN);
         if (nearest != null) {
             return "unknown key " + key + "; did you mean " + nearest + "?";
+        } else if (key.startsWith(CLIENT)) {
+            return null; // each release of ZooKeeper's client adds settings
         }
-        // Each release of ZooKeeper's client adds settings.
-        return key.startsWith(CLIENT) ? null : "unknown key " + key + "; docs/reference/security.md lists the keys";
+        // Text that does not look like a setting may be a password.
+        return (key.contains(".") && !value.isEmpty() ? "unknown key " + key : "expected KEY=VALUE with a known key")
+                + "; docs/reference/security.md lists the keys";
     }
 }

@@ -79,7 +79,7 @@ public final class ScriptContexts {
     }
 
     /** Returns the settings and credentials for zkCli. System properties override the context, and {@code file} overrides both. */
-    public static ClientAccess sessionAccess(Context context, @Nullable Path file) {
+    public static ClientAccess sessionAccess(@Nullable Context context, @Nullable Path file) {
         Map<String, String> overrides = new HashMap<>();
         System.getProperties().stringPropertyNames().stream()
                 .filter(key -> key.startsWith("zookeeper.") || key.startsWith("jute."))
@@ -87,8 +87,12 @@ public final class ScriptContexts {
         if (file != null) {
             overrides.putAll(ClientProperties.read("-client-configuration " + file, file));
         }
-        return new ClientAccess(
-                ClientProperties.of(context.toString(), context.clientSettings(overrides)), context.credentials());
+        return context == null
+                ? new ClientAccess(
+                        ClientProperties.of(file == null ? "" : "-client-configuration " + file, overrides), List.of())
+                : new ClientAccess(
+                        ClientProperties.of(context.toString(), context.clientSettings(overrides)),
+                        context.credentials());
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.matriarch.cli.elect;
 
+import io.matriarch.admin.connection.BufferLimit;
 import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.admin.connection.SessionProbe;
 import io.matriarch.admin.connection.TimeLimit;
@@ -45,12 +46,8 @@ final class LeaderSession implements AutoCloseable {
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()));
         }
-        if (access.settings().getProperty("jute.maxbuffer") == null) {
-            // A search can meet a list of children that exceeds the client's default limit.
-            access.settings().setProperty("jute.maxbuffer", Integer.toString(64 << 20));
-        }
         settings = new ClientSettings(servers);
-        settings.settings(access.settings());
+        settings.settings(BufferLimit.forSession(access.settings()));
         settings.timeout(Duration.ofMillis(Math.max(MIN_SESSION_MILLIS, Math.min(timeoutMillis, MAX_SESSION_MILLIS))));
         try {
             parsed = settings.servers();

@@ -126,7 +126,7 @@ public final class RollingRestartCommand implements Callable<Integer> {
     /** Substitutes the id, host and port of {@code server} into {@code template}. */
     static String commandFor(String template, ServerReport server) {
         return template.replace("{id}", String.valueOf(server.sid()))
-                .replace("{host}", server.address().host())
+                .replace("{host}", server.address().ownHost())
                 .replace("{port}", Integer.toString(server.address().port()));
     }
 

@@ -129,6 +129,7 @@ final class StatusText {
         Address address = server.address();
         int dot = address.host().indexOf('.');
         boolean isName = dot > 0
+                && address.selected() == null
                 && Character.isLetter(address.host().charAt(address.host().length() - 1));
         return server.sid() != null
                 ? server.sid().toString()

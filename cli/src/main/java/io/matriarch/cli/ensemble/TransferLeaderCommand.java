@@ -61,7 +61,7 @@ public final class TransferLeaderCommand implements Callable<Integer> {
         } catch (CannotVerifyException e) {
             return nobody(String.valueOf(e.getMessage()));
         }
-        OptionalInt exit = transferThroughAny(network, servers);
+        OptionalInt exit = transferThroughAny(network, network.serversAt(servers));
         if (exit.isEmpty()) {
             // The given servers may be ZooKeeper servers of a mixed ensemble.
             exit = transferThroughAny(network, EnsembleDiscovery.otherMatriarchMembers(network, servers));

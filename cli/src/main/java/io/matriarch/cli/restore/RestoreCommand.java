@@ -1,6 +1,5 @@
 package io.matriarch.cli.restore;
 
-import io.matriarch.admin.connection.Network;
 import io.matriarch.admin.report.LimitHints;
 import io.matriarch.backup.archive.ArchiveException;
 import io.matriarch.backup.restore.Restore;
@@ -72,7 +71,6 @@ import picocli.CommandLine.Spec;
                     + " They remain until a run finishes."
         })
 public final class RestoreCommand implements Callable<Integer> {
-    private static final String EXTRA_BUFFER = "zookeeper.jute.maxbuffer.extrasize";
 
     @Spec
     private CommandSpec spec;
@@ -82,10 +80,6 @@ public final class RestoreCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        if (System.getProperty(EXTRA_BUFFER) == null) {
-            // The client rejects larger data in a response, although the servers may have a higher jute.maxbuffer.
-            System.setProperty(EXTRA_BUFFER, Integer.toString(Network.MAX_LENGTH_BYTES));
-        }
         options.validate();
         PrintWriter err = spec.commandLine().getErr();
         InterruptNotice notice = new InterruptNotice("matriarch restore", err);

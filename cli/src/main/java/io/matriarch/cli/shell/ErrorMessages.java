@@ -28,6 +28,11 @@ final class ErrorMessages {
         return ShellException.failed(plain.kind(), plain.text() + hint);
     }
 
+    /** Returns whether a response that was too large can have caused {@code e}. */
+    static boolean isLostRead(String command, KeeperException e) {
+        return e.code() == KeeperException.Code.CONNECTIONLOSS && e.getPath() != null && command.matches("get|ls2?|du");
+    }
+
     /** Explains why {@code deleteall} stopped after {@code deleted} znodes. */
     static ShellException ofDeletion(KeeperException e, String root, long deleted) {
         String path = Optional.ofNullable(e.getPath()).orElse(root);

@@ -1,5 +1,6 @@
 package io.matriarch.cli.shell;
 
+import io.matriarch.admin.connection.BufferLimit;
 import io.matriarch.backup.subtree.MaskedAcls;
 import io.matriarch.backup.subtree.SavedZnode;
 import io.matriarch.backup.subtree.SubtreeWriter;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooDefs;
@@ -72,10 +74,12 @@ final class Export implements Verb {
             walk(requests, writer, isChrooted ? "" : ZooDefs.ZOOKEEPER_NODE_SUBTREE);
             writer.commit();
         } catch (KeeperException.ConnectionLossException e) {
+            String size = BufferLimit.explainLostRead(
+                    shell.session().standardClient(), Objects.requireNonNullElse(e.getPath(), root));
             throw ShellException.failed(
                     e.code().name(),
-                    "Connection lost repeatedly at " + e.getPath()
-                            + "; check the servers. If that znode has very many children, raise -Djute.maxbuffer in JVMFLAGS");
+                    "Connection lost repeatedly at " + e.getPath() + "; "
+                            + (size == null ? "check the servers" : size));
         } catch (IOException e) {
             throw ShellException.failed(
                     "FILE",

@@ -57,9 +57,14 @@ final class Import implements Verb {
         try (DataSpool spool = new DataSpool()) {
             ZooKeeper client = shell.session().standardClient();
             ImportFile source = new ImportFile(
-                    file, target, acl == null ? null : AclText.parse(acl), client.getClientConfig(), spool);
+                    file,
+                    target,
+                    acl == null ? null : AclText.parse(acl),
+                    shell.session().bufferLimit(),
+                    spool);
             Importer importer = new Importer(
                     client,
+                    shell.session().bufferLimit(),
                     source,
                     overwrites
                             ? Importer.OnDifference.OVERWRITE

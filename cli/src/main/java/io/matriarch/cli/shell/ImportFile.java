@@ -1,5 +1,6 @@
 package io.matriarch.cli.shell;
 
+import io.matriarch.admin.connection.BufferLimit;
 import io.matriarch.backup.subtree.MaskedAcls;
 import io.matriarch.backup.subtree.SavedZnode;
 import io.matriarch.backup.subtree.SourceZnode;
@@ -12,7 +13,6 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.proto.CreateTTLRequest;
 import org.apache.zookeeper.proto.SetDataRequest;
@@ -35,11 +35,7 @@ final class ImportFile {
      * @param replacementAcl replaces every ACL; null to keep them
      */
     ImportFile(
-            Path file,
-            @Nullable String target,
-            @Nullable List<ACL> replacementAcl,
-            ZKClientConfig config,
-            DataSpool spool)
+            Path file, @Nullable String target, @Nullable List<ACL> replacementAcl, BufferLimit limit, DataSpool spool)
             throws IOException, ShellException {
         this.replacementAcl = replacementAcl;
         try (SubtreeReader reader = SubtreeReader.open(file)) {
@@ -47,13 +43,13 @@ final class ImportFile {
             this.target = target == null ? root : target;
             for (SavedZnode saved = reader.next(); saved != null; saved = reader.next()) {
                 SavedZnode znode = moved(saved);
-                validate(reader, saved.path(), znode, config);
+                validate(reader, saved.path(), znode, limit);
                 add(znode, spool);
             }
         }
     }
 
-    private void validate(SubtreeReader reader, String pathInFile, SavedZnode znode, ZKClientConfig config)
+    private void validate(SubtreeReader reader, String pathInFile, SavedZnode znode, BufferLimit limit)
             throws IOException, ShellException {
         String path = znode.path();
         SparseTree.Node known = tree.find(path);
@@ -68,8 +64,8 @@ final class ImportFile {
                             + " export it as a user with the ADMIN permission, or replace the ACLs with -a");
         }
         // Data that is too large for a create is written separately.
-        RequestSize.check(config, path, new CreateTTLRequest(path, null, znode.acl(), 0, 0));
-        RequestSize.check(config, path, new SetDataRequest(path, znode.data(), 0));
+        RequestSize.check(limit, path, new CreateTTLRequest(path, null, znode.acl(), 0, 0));
+        RequestSize.check(limit, path, new SetDataRequest(path, znode.data(), 0));
     }
 
     private void add(SavedZnode znode, DataSpool spool) throws IOException {

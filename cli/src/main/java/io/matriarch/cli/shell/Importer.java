@@ -1,5 +1,6 @@
 package io.matriarch.cli.shell;
 
+import io.matriarch.admin.connection.BufferLimit;
 import io.matriarch.admin.report.Progress;
 import io.matriarch.backup.subtree.InterimAcls;
 import io.matriarch.backup.subtree.LiveTree;
@@ -37,6 +38,7 @@ final class Importer implements LiveTree.Session {
     }
 
     private final ZooKeeper client;
+    private final BufferLimit limit;
     private final PipelinedRequests requests;
     private final ImportFile file;
     private final OnDifference onDifference;
@@ -45,7 +47,8 @@ final class Importer implements LiveTree.Session {
     private final InterimAcls acls = new InterimAcls(Set.of(), this::self);
     private @Nullable Id self;
 
-    Importer(ZooKeeper client, ImportFile file, OnDifference onDifference, Progress progress) {
+    Importer(ZooKeeper client, BufferLimit limit, ImportFile file, OnDifference onDifference, Progress progress) {
+        this.limit = limit;
         this.client = client;
         this.requests = new PipelinedRequests(client);
         this.file = file;
@@ -76,8 +79,13 @@ final class Importer implements LiveTree.Session {
     }
 
     @Override
+    public BufferLimit bufferLimit() {
+        return limit;
+    }
+
+    @Override
     public int maxRequestBytes() {
-        return RequestSize.limitOf(client.getClientConfig());
+        return BufferLimit.requestBytes(limit.settings());
     }
 
     private <T> T retrying(PipelinedRequests.Batch<T> batch) throws SubtreeException, InterruptedException {

@@ -1,6 +1,7 @@
 package io.matriarch.cli.shell;
 
 import io.matriarch.admin.batch.BatchClient;
+import io.matriarch.admin.connection.BufferLimit;
 import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.admin.connection.SessionProbe;
 import io.matriarch.admin.connection.TimeLimit;
@@ -65,6 +66,10 @@ final class Session implements AutoCloseable {
     /** Returns the client for commands that use no batch operations. */
     ZooKeeper standardClient() throws ShellException {
         return borrowed != null ? borrowed : zooKeeper();
+    }
+
+    BufferLimit bufferLimit() throws ShellException {
+        return new BufferLimit(standardClient().getClientConfig(), servers);
     }
 
     String servers() {

@@ -1,6 +1,7 @@
 package io.matriarch.cli.shell;
 
 import io.matriarch.admin.batch.BatchClient;
+import io.matriarch.admin.connection.BufferLimit;
 import io.matriarch.cli.contact.ConnectionOptions;
 import io.matriarch.cli.contact.Context;
 import io.matriarch.cli.option.ParserSettings;
@@ -175,7 +176,11 @@ final class Shell {
         } catch (ParameterException e) {
             throw ShellException.usage(entry.name() + ": " + wrong(e) + "; usage: " + entry.synopsis());
         } catch (KeeperException e) {
-            throw ErrorMessages.ofCommand(entry.name(), e, verb.subject());
+            ShellException error = ErrorMessages.ofCommand(entry.name(), e, verb.subject());
+            String size = ErrorMessages.isLostRead(entry.name(), e)
+                    ? BufferLimit.explainLostRead(session.standardClient(), e.getPath())
+                    : null;
+            throw size == null ? error : ShellException.failed(error.kind(), error.text() + "; " + size);
         } catch (IllegalArgumentException e) {
             Matcher illegal = ILLEGAL_PATH.matcher(String.valueOf(e.getMessage()));
             if (!illegal.matches()) {

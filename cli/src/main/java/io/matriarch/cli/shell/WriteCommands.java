@@ -13,6 +13,7 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.KeeperException.NoNodeException;
+import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Stat;
 import org.apache.zookeeper.proto.CreateRequest;
@@ -59,13 +60,16 @@ final class WriteCommands {
             byte[] bytes = content == null ? null : content.getBytes(StandardCharsets.UTF_8);
             List<ACL> access = acl == null ? shell.defaultAcl() : AclText.parse(acl);
             CreateMode mode = mode();
-            RequestSize.check(
-                    shell.zooKeeper().getClientConfig(), path, new CreateRequest(path, bytes, access, mode.toFlag()));
+            ZooKeeper client = shell.zooKeeper();
             String created;
             try {
-                created = ttlMillis >= 0
-                        ? shell.zooKeeper().create(path, bytes, access, mode, new Stat(), ttlMillis)
-                        : shell.zooKeeper().create(path, bytes, access, mode);
+                created = RequestSize.send(
+                        shell.session().bufferLimit(),
+                        path,
+                        new CreateRequest(path, bytes, access, mode.toFlag()),
+                        () -> ttlMillis >= 0
+                                ? client.create(path, bytes, access, mode, new Stat(), ttlMillis)
+                                : client.create(path, bytes, access, mode));
             } catch (NoNodeException e) {
                 int slash = path.lastIndexOf('/');
                 if (slash <= 0) {
@@ -127,8 +131,12 @@ final class WriteCommands {
         @Override
         public void run(Shell shell) throws ShellException, KeeperException, InterruptedException {
             byte[] bytes = isBase64 ? decoded() : content.getBytes(StandardCharsets.UTF_8);
-            RequestSize.check(shell.zooKeeper().getClientConfig(), path, new SetDataRequest(path, bytes, version));
-            Stat stat = shell.zooKeeper().setData(path, bytes, version);
+            ZooKeeper client = shell.zooKeeper();
+            Stat stat = RequestSize.send(
+                    shell.session().bufferLimit(),
+                    path,
+                    new SetDataRequest(path, bytes, version),
+                    () -> client.setData(path, bytes, version));
             Map<String, Object> fields = new LinkedHashMap<>();
             fields.put("set", path);
             fields.put("stat", StatLines.fields(stat));

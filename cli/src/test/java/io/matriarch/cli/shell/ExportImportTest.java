@@ -3,6 +3,7 @@ package io.matriarch.cli.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.matriarch.admin.connection.BufferLimit;
 import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.backup.subtree.SubtreeException;
 import io.matriarch.cli.terminal.ProgressLine;
@@ -207,9 +208,11 @@ class ExportImportTest {
         write("/app", READ_ONLY, "/app/a", READ_ONLY, "/app/a/b", READ_ONLY + ",\"container\":true");
         ZooKeeper client = new LosingClient(servers, outcome);
         try (DataSpool spool = new DataSpool()) {
+            BufferLimit limit = new BufferLimit(client.getClientConfig(), servers);
             Importer importer = new Importer(
                     client,
-                    new ImportFile(file, null, null, client.getClientConfig(), spool),
+                    limit,
+                    new ImportFile(file, null, null, limit, spool),
                     Importer.OnDifference.FAIL,
                     new ProgressLine(new PrintWriter(said), false));
             importer.apply(importer.plan());

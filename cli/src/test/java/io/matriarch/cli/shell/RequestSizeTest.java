@@ -37,8 +37,11 @@ class RequestSizeTest {
             assertThat(shell.execute("set /big " + tooMuch)).isEqualTo(1);
             assertThat(out)
                     .asString()
-                    .endsWith("/big: the request has 1048576 bytes, and jute.maxbuffer allows 1048575; write less, or"
-                            + " raise -Djute.maxbuffer on every server and client (for this shell, in JVMFLAGS)\n");
+                    .contains(
+                            "/big: the request has 1048576 bytes",
+                            "jute.maxbuffer allows 1048575",
+                            "on every server",
+                            "JVMFLAGS");
             assertThat(shell.execute("create /other " + tooMuch)).isEqualTo(1);
             assertThat(session.zooKeeper().getSessionId()).isEqualTo(id);
             assertThat(session.state()).isEqualTo("CONNECTED");

@@ -223,7 +223,10 @@ public final class SessionPool implements AutoCloseable {
     }
 
     private String connectString() {
-        return servers.get().stream().map(Address::toString).collect(Collectors.joining(","));
+        return servers.get().stream()
+                .map(server -> server.named().toString())
+                .distinct()
+                .collect(Collectors.joining(","));
     }
 
     private static PageServer.Proof proof(Credentials credentials) {

@@ -1,0 +1,64 @@
+package io.matriarch.cli.contact;
+
+import io.matriarch.storage.TextFileDecoder;
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.TreeMap;
+
+/**
+ * The settings in a properties file, in any encoding that editors use. As in ZooKeeper, the last value of a key counts.
+ *
+ * @param lines the line on which each key starts, from 1
+ */
+record SettingsFile(Map<String, String> values, Map<String, Integer> lines) {
+    /** Reads a file. An error is an IllegalArgumentException that starts with {@code origin} and the line. */
+    static SettingsFile read(String origin, Path file) {
+        SettingsFile settings = new SettingsFile(new TreeMap<>(), new TreeMap<>());
+        try {
+            List<String> lines = TextFileDecoder.decode(Files.readAllBytes(file), StandardCharsets.UTF_8)
+                    .lines()
+                    .toList();
+            int start = 0;
+            while (start < lines.size()) {
+                int end = start + 1;
+                boolean isComment = lines.get(start).stripLeading().matches("(?s)[#!].*");
+                while (!isComment && end < lines.size() && isContinued(lines.get(end - 1))) {
+                    end++;
+                }
+                settings.add(origin, start + 1, String.join("\n", lines.subList(start, end)));
+                start = end;
+            }
+        } catch (IOException e) {
+            throw new IllegalArgumentException(origin + ": " + TextFileDecoder.describeReadError(e), e);
+        }
+        return settings;
+    }
+
+    private static boolean isContinued(String line) {
+        int end = line.length();
+        while (end > 0 && line.charAt(end - 1) == '\\') {
+            end--;
+        }
+        return (line.length() - end) % 2 == 1;
+    }
+
+    private void add(String origin, int line, String text) throws IOException {
+        Properties setting = new Properties();
+        try {
+            setting.load(new StringReader(text));
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(
+                    origin + ", line " + line + ": invalid \\u escape; write a backslash as \\\\", e);
+        }
+        for (String key : setting.stringPropertyNames()) {
+            values.put(key, setting.getProperty(key).strip());
+            lines.put(key, line);
+        }
+    }
+}

@@ -1,0 +1,91 @@
+package io.matriarch.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.matriarch.harness.ensemble.FreePorts;
+import io.matriarch.junit.VerifyTier;
+import io.matriarch.server.MatriarchServer;
+import io.matriarch.server.config.ServerConfig;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Commands with one name for three servers, of which the first is down. */
+@VerifyTier
+class ServiceNameTest {
+    private static final List<MatriarchServer> SERVERS = new ArrayList<>();
+    private static final int CLIENT_PORT = FreePorts.next();
+    private static final int ADMIN_PORT = FreePorts.next();
+    private static final String NAME = " --servers zk.test:" + CLIENT_PORT;
+
+    @TempDir
+    static Path directory;
+
+    @BeforeAll
+    static void start() throws Exception {
+        Files.writeString(directory.resolve("hosts"), """
+                127.0.0.11 zk.test
+                127.0.0.12 zk.test
+                127.0.0.13 zk.test
+                127.0.0.14 multihomed.test
+                127.0.0.12 multihomed.test
+                """);
+        String ports = ":" + FreePorts.next() + ":" + FreePorts.next() + "\n";
+        for (int id = 2; id <= 3; id++) {
+            Path data = Files.createDirectory(directory.resolve("server" + id));
+            Files.writeString(data.resolve("myid"), id + "\n");
+            String config = String.join(
+                    "\n",
+                    "tickTime=2000\ninitLimit=10\nsyncLimit=5\ndataDir=" + data,
+                    "clientPort=" + CLIENT_PORT + "\nclientPortAddress=127.0.0.1" + id,
+                    "admin.serverPort=" + ADMIN_PORT + "\nadmin.serverAddress=127.0.0.1" + id,
+                    "server.1=127.0.0.11" + ports + "server.2=127.0.0.12" + ports + "server.3=127.0.0.13" + ports);
+            SERVERS.add(MatriarchServer.start(ServerConfig.load(Files.writeString(data.resolve("zoo.cfg"), config))));
+        }
+        run("shell --wait 60s --servers 127.0.0.12:" + CLIENT_PORT + " create /app kept")
+                .output(0);
+    }
+
+    @AfterAll
+    static void stop() {
+        SERVERS.forEach(MatriarchServer::close);
+    }
+
+    @Test
+    void status_showsEachServerOnce() throws Exception {
+        for (String name : List.of(NAME, " --servers multihomed.test:" + CLIENT_PORT)) {
+            JsonNode servers = new JsonMapper()
+                    .readTree(run("status --json" + name).output())
+                    .path("servers");
+            assertThat(servers.findValuesAsText("address"))
+                    .containsExactly(
+                            "127.0.0.11:" + CLIENT_PORT, "127.0.0.12:" + CLIENT_PORT, "127.0.0.13:" + CLIENT_PORT);
+        }
+    }
+
+    @Test
+    void backupAndRestore_reachTheLeader() throws Exception {
+        run("backup --to copy" + NAME).output(0);
+        run("restore --from copy --at latest --path /app" + NAME).output(0);
+        run("restore --from copy --at latest --admin http://zk.test:" + ADMIN_PORT + NAME)
+                .output(0);
+    }
+
+    @Test
+    void otherCommands_skipTheServerThatIsDown() throws Exception {
+        assertThat(run("shell" + NAME + " get /app").output(0)).contains("kept");
+        run("ensemble verify" + NAME).output(0);
+        assertThat(run("explain" + NAME).output(0)).doesNotContain("duplicate");
+    }
+
+    private static CommandJvm run(String line) throws Exception {
+        return CommandJvm.run(directory, List.of("-Djdk.net.hosts.file=hosts"), line, "");
+    }
+}
