@@ -101,8 +101,9 @@ final class PeerCommand {
         return JsonLine.of(System.currentTimeMillis() * 1000, answer, more) + "\n";
     }
 
-    private static Map<String, Long> treeSizes(@Nullable PeerInspection core) {
+    private Map<String, Long> treeSizes(@Nullable PeerInspection core) {
         Map<String, Long> sizes = new LinkedHashMap<>();
+        sizes.put("maxRequestBytes", (long) config.juteMaxBuffer());
         if (core != null) {
             HeapLedger ledger = core.memory().ledger();
             sizes.put("znodes", (long) core.tree().nodeCount());
