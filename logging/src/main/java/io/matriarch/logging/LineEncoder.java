@@ -36,7 +36,7 @@ final class LineEncoder extends EncoderBase<ILoggingEvent> {
         line.append(' ').append(level).append(" ".repeat(Math.max(0, LEVEL_WIDTH - level.length())));
         line.append(' ').append(OneLine.of(event.getFormattedMessage())).append(System.lineSeparator());
         if (event.getThrowableProxy() != null) {
-            line.append(ThrowableProxyUtil.asString(event.getThrowableProxy()));
+            line.append(ThrowableProxyUtil.asString(new EscapedThrowable(event.getThrowableProxy())));
         }
         return line.toString().getBytes(StandardCharsets.UTF_8);
     }

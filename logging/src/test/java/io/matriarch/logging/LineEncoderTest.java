@@ -55,6 +55,15 @@ class LineEncoderTest {
     }
 
     @Test
+    void anExceptionCannotInjectALine() {
+        Exception thrown = new IllegalStateException("outer\nFORGED", new IllegalArgumentException("cause\rFORGED"));
+        thrown.addSuppressed(new IllegalStateException("suppressed\nFORGED"));
+        assertThat(encoded(Level.WARN, "failed", thrown))
+                .contains("outer\\nFORGED", "cause\\rFORGED", "suppressed\\nFORGED")
+                .doesNotContain("\nFORGED", "\rFORGED");
+    }
+
+    @Test
     void exception_isFollowedByItsStackTrace() {
         assertThat(encoded(Level.INFO, "failed", new IllegalStateException("why"))
                         .lines())

@@ -14,6 +14,7 @@ import io.matriarch.server.http.DiskReserve;
 import io.matriarch.server.http.HttpAnswer;
 import io.matriarch.server.http.HttpRequest;
 import io.matriarch.server.internal.inspection.DataDirectories;
+import io.matriarch.server.internal.log.LogText;
 import io.matriarch.server.metrics.BackupMetrics;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
@@ -229,7 +230,7 @@ final class RestoreCommand {
         }
         // The message of a plain IOException is often just a path.
         String why = status == 500 && cause instanceof IOException ? cause.toString() : cause.getMessage();
-        LOG.warn("the restore command failed: {}", why);
+        LOG.warn("the restore command failed: {}", LogText.escape(String.valueOf(why)));
         return error(status, "failed", String.valueOf(why));
     }
 

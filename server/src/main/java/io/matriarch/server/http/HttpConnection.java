@@ -1,5 +1,6 @@
 package io.matriarch.server.http;
 
+import io.matriarch.server.internal.log.LogText;
 import io.matriarch.server.link.PeerCertificate;
 import io.matriarch.wire.Bytes;
 import io.netty.buffer.ByteBuf;
@@ -263,7 +264,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         if (answer != null) {
             send(answer, next, request.method().equals("GET"));
         } else {
-            LOG.warn("the HTTP request {} {} failed", request.method(), request.path(), failure);
+            LOG.warn("the HTTP request {} {} failed", request.method(), LogText.escape(request.path()), failure);
             send(HttpAnswer.text(500, "internal error; see the server log for the cause\n"), next);
         }
     }

@@ -3,6 +3,9 @@ package io.matriarch.server.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
 import io.matriarch.harness.ensemble.Background;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.link.Gate;
@@ -19,9 +22,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.slf4j.LoggerFactory;
 
 /** Requests, good and bad, over real sockets (RFC 9112). */
 @Timeout(30)
@@ -39,7 +44,7 @@ class HttpServerTest {
     private CompletableFuture<HttpAnswer> answer(HttpRequest request) {
         return switch (request.path()) {
             case "/late" -> late;
-            case "/defect" -> throw new IllegalStateException("planted");
+            case "/defect", "/defect\nFORGED" -> throw new IllegalStateException("planted");
             case "/echo" -> request.readBody(10).thenApply(body -> HttpAnswer.text(200, "got " + body.asUtf8()));
             case "/live" ->
                 done(HttpAnswer.ofStream("text/plain", stream -> {
@@ -122,6 +127,26 @@ class HttpServerTest {
     void aDefectIsAnAnswerToo() throws Exception {
         assertThat(get("/defect").statusCode()).isEqualTo(500);
         assertThat(get("/after").statusCode()).isEqualTo(200);
+    }
+
+    @Test
+    void aPathCannotInjectALogLine() throws Exception {
+        Logger logger = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
+        List<String> messages = new CopyOnWriteArrayList<>();
+        AppenderBase<ILoggingEvent> appender = new AppenderBase<>() {
+            @Override
+            protected void append(ILoggingEvent event) {
+                messages.add(event.getFormattedMessage());
+            }
+        };
+        appender.start();
+        logger.addAppender(appender);
+        try {
+            assertThat(get("/defect%0AFORGED").statusCode()).isEqualTo(500);
+        } finally {
+            logger.detachAppender(appender);
+        }
+        assertThat(messages).anyMatch(message -> message.contains("/defect\\nFORGED"));
     }
 
     @Test
