@@ -34,7 +34,10 @@ final class ClientLogins {
                 : Kerberos.acceptor(Objects.requireNonNull(keys), this::authorize);
     }
 
-    /** Compat: the authorization id that the client requests is ignored. */
+    /**
+     * Ignores the authorization id that the client requests, so a client acts only as its authenticated identity. Deviation: ZooKeeper
+     * 3.9.7 rejects a login whose two ids differ. Earlier releases accept it, and their clients keep working here.
+     */
     private String authorize(String proved, String wanted, AcceptorExchange.Claim claim) {
         claim.by((keys == null ? "user " : "principal ") + proved);
         return config.names().idOf(proved, defaultRealm());
