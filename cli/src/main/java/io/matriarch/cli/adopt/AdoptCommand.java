@@ -1,6 +1,7 @@
 package io.matriarch.cli.adopt;
 
 import io.matriarch.cli.check.CheckOptions;
+import io.matriarch.cli.check.Release;
 import io.matriarch.cli.contact.ConnectionOptions;
 import java.io.PrintWriter;
 import java.net.URISyntaxException;
@@ -13,6 +14,7 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -38,7 +40,8 @@ import picocli.CommandLine.Spec;
             "  matriarch adopt --json /etc/zookeeper",
             "%nContainers:",
             "DIR can be /opt/bitnami/zookeeper, or a directory with the official image's environment file"
-                    + " and the volumes data and datalog. For a container, the command only checks the files.",
+                    + " and the volumes data and datalog. For a container, the command only checks the files."
+                    + " Pass --release, because it cannot see the image's jars.",
             "%nTrial start:",
             "The migration is blocked if the trial start fails, or if its settings differ from those of the"
                     + " running ZooKeeper. That includes settings that ZooKeeper ignores, such as"
@@ -77,6 +80,13 @@ public final class AdoptCommand implements Callable<Integer> {
 
     @Option(names = "--json", description = "Print one JSON object.")
     private boolean isJson;
+
+    @Option(
+            names = "--release",
+            paramLabel = "VERSION",
+            description =
+                    "ZooKeeper's release, such as 3.10.0, whose defaults are carried over (default: that of its jar).")
+    private @Nullable String release;
 
     @Mixin
     private CheckOptions options = new CheckOptions();
@@ -129,6 +139,15 @@ public final class AdoptCommand implements Callable<Integer> {
         }
     }
 
+    private @Nullable Release namedRelease() {
+        try {
+            return release == null ? null : Release.named(release);
+        } catch (IllegalArgumentException e) {
+            throw new ParameterException(
+                    spec.commandLine(), "Invalid value for option '--release': " + e.getMessage(), e);
+        }
+    }
+
     @Override
     public Integer call() {
         PrintWriter out = spec.commandLine().getOut();
@@ -139,6 +158,7 @@ public final class AdoptCommand implements Callable<Integer> {
                     root,
                     script,
                     launcher,
+                    namedRelease(),
                     options.heap(),
                     options.load(connection),
                     connection,

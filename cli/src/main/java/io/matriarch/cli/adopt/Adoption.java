@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  * The result of inspecting a ZooKeeper installation for migration.
  *
  * @param running the server's process; null if none was found
- * @param release null if no ZooKeeper jar was found
+ * @param release null if no ZooKeeper jar was found, and the user named no release
+ * @param defaults the defaults of that release which the steps set; {@code check} assumes them
  * @param check the result of {@code server --check} with the same files and options
  * @param script Matriarch's zkServer.sh, which replaces ZooKeeper's; null if it is not installed
  * @param files null if the configuration is invalid, so that the data directories are unknown
@@ -41,6 +42,7 @@ record Adoption(
         SystemSetup around,
         @Nullable RunningServer running,
         @Nullable Release release,
+        List<ReleaseDefault> defaults,
         ServerCheck check,
         @Nullable Path script,
         @Nullable StoredFiles files,
@@ -54,6 +56,7 @@ record Adoption(
      * @param root the directory under which system files such as /etc and /proc are looked up
      * @param script Matriarch's zkServer.sh; null if it is not installed
      * @param launcher Matriarch's bin/matriarch; null if this process was started without it
+     * @param named the release that the user named; null to detect it
      * @param heap the heap that Matriarch will have; null for that of the installation
      */
     static Adoption of(
@@ -61,6 +64,7 @@ record Adoption(
             Path root,
             @Nullable Path script,
             @Nullable Path launcher,
+            @Nullable Release named,
             @Nullable ServerHeap heap,
             ClientLoad load,
             ConnectionOptions connection,
@@ -71,27 +75,24 @@ record Adoption(
         SystemSetup around = SystemSetup.of(
                 root, zooCfg, Stream.ofNullable(installation.environment()).toList());
         RunningServer running = RunningServer.of(root.resolve("proc"), zooCfg);
-        if (running != null && !running.isOurs()) {
-            // An option that ZooKeeper ignores is left behind, unless a file would pass it to Matriarch too.
-            running.options()
-                    .properties()
-                    .keySet()
-                    .removeIf(name -> InertSettings.isInertProperty(name)
-                            && !around.options().properties().containsKey(name));
-        }
+        dropInertOptions(running, around);
         if (heap != null) {
             optionsOf(running, around).resize(heap.bytes());
         }
         StartPlan plan = new StartPlanner(installation, around, running, script, heap).plan(launcher);
+        Release release = named != null ? named : release(installation, running, root);
+        Map<String, String> properties = plan.options().properties();
+        List<ReleaseDefault> defaults = running != null && running.isOurs()
+                ? List.of()
+                : ReleaseDefault.missing(release, installation, properties);
         Map<String, String> unwritten = new HashMap<>();
         installation.unwritten().forEach((path, text) -> unwritten.put(path.toString(), text));
         ServerCheck check = ServerCheck.of(
-                new ConfigSource(zooCfg.toString(), plan.options().properties(), unwritten),
+                new ConfigSource(zooCfg.toString(), ReleaseDefault.added(properties, defaults), unwritten),
                 heap != null ? heap : HeapLocator.forAdoption(running, around, plan),
                 load,
                 progress,
                 plan.jvm());
-        Release release = release(installation, running, root);
         if (release != null
                 && !check.has(Restriction.PEER_RELEASE, Status.EXCEEDED)
                 && !check.config().config().map(ServerConfig::isStandalone).orElse(false)) {
@@ -108,12 +109,24 @@ record Adoption(
                 around,
                 running,
                 release,
+                defaults,
                 check,
                 script,
                 files,
                 connection,
                 plan,
-                LiveComparison.of(running, plan, check, connection));
+                LiveComparison.of(running, release, plan, check, connection));
+    }
+
+    private static void dropInertOptions(@Nullable RunningServer running, SystemSetup around) {
+        if (running != null && !running.isOurs()) {
+            // An option that ZooKeeper ignores is left behind, unless a file would pass it to Matriarch too.
+            running.options()
+                    .properties()
+                    .keySet()
+                    .removeIf(name -> InertSettings.isInertProperty(name)
+                            && !around.options().properties().containsKey(name));
+        }
     }
 
     EnsembleCommandLines commands(ServerConfig config) {
@@ -165,7 +178,8 @@ record Adoption(
 
     /** Returns one sentence for each difference in behavior. {@link #check} reports the settings that have no effect. */
     List<String> differences() {
-        List<String> differences = new ArrayList<>(check.findings(Status.WARNING));
+        List<String> differences = new ArrayList<>(releaseDifferences());
+        differences.addAll(check.findings(Status.WARNING));
         differences.addAll(check.dataWarnings());
         differences.addAll(check.load().errors());
         for (String job : around.cronJobs()) {
@@ -204,6 +218,18 @@ record Adoption(
         return differences;
     }
 
+    private List<String> releaseDifferences() {
+        if (release == null && !isMoved()) {
+            return List.of(
+                    "ZooKeeper's release is unknown, so its defaults are not carried over; if it is later than 3.9.5,"
+                            + " repeat adopt with --release and the version that srvr reports");
+        }
+        return defaults.stream()
+                .map(row -> "by default, ZooKeeper " + release + " " + row.behavior() + "; the steps set "
+                        + row.setting() + ", so that Matriarch does the same")
+                .toList();
+    }
+
     /** Returns the whitelist line that also enables Matriarch's own four-letter words; null if they are enabled. */
     private static @Nullable String whitelistAdvice(Set<String> enabled) {
         List<String> missing = Stream.of("jrnl", "peer")
@@ -222,6 +248,7 @@ record Adoption(
     List<String> flags() {
         List<String> flags = new ArrayList<>(options().heap());
         options().carried(check.config()).stream().map(OptionWords::shown).forEach(flags::add);
+        defaults.forEach(row -> flags.add(row.option()));
         return flags;
     }
 

@@ -5,6 +5,7 @@ import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.FourLetterWord;
 import io.matriarch.admin.connection.Network;
 import io.matriarch.admin.http.AdminClient;
+import io.matriarch.cli.check.Release;
 import io.matriarch.cli.check.ServerCheck;
 import io.matriarch.cli.contact.ConnectionOptions;
 import io.matriarch.server.config.ClientTlsSettings;
@@ -55,7 +56,11 @@ final class LiveComparison {
     boolean hasSettings;
 
     static LiveComparison of(
-            @Nullable RunningServer running, StartPlan plan, ServerCheck check, ConnectionOptions connection) {
+            @Nullable RunningServer running,
+            @Nullable Release release,
+            StartPlan plan,
+            ServerCheck check,
+            ConnectionOptions connection) {
         LiveComparison result = new LiveComparison();
         ServerConfig config = check.config().config().orElse(null);
         if (running == null || plan.jvm() == null) {
@@ -68,6 +73,7 @@ final class LiveComparison {
         for (ConfigLine option : check.config().options()) {
             if (option.effect() != ConfigLine.Effect.IGNORED
                     && !running.options().properties().containsKey(option.key())
+                    && ReleaseDefault.of(release).stream().noneMatch(row -> row.matches(option))
                     && !option.key().contains("matriarch.")) {
                 result.problems.add("Matriarch would get -D" + option.key() + "=" + option.value() + ", which process "
                         + running.pid() + " does not have." + FIX);

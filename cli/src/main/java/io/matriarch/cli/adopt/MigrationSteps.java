@@ -59,6 +59,7 @@ final class MigrationSteps {
             steps.add(new Step(
                     "Set " + String.join(" ", adoption.options().heap()) + " in the server's JVM options.", null));
         }
+        steps.addAll(storeDefaults());
         steps.add(new Step("Stop ZooKeeper" + untilEnd(), stopZooKeeper()));
         steps.add(startMatriarch());
         steps.add(
@@ -86,6 +87,44 @@ final class MigrationSteps {
                     status()));
         }
         return steps;
+    }
+
+    /** Writes the release's defaults to files, because an option of one start command would be lost at the next start. */
+    private List<Step> storeDefaults() {
+        String why = " ZooKeeper " + adoption.release() + " has the same defaults, so a rollback needs no change.";
+        List<Step> steps = new ArrayList<>();
+        List<String> lines = defaultsWith(true);
+        if (!lines.isEmpty()) {
+            steps.add(new Step(
+                    "Add " + String.join(", ", lines) + " to " + zooCfg.getFileName() + "." + why,
+                    append(lines, zooCfg)));
+        }
+        String options = String.join(" ", defaultsWith(false));
+        if (!options.isEmpty()
+                && adoption.script() != null
+                && !adoption.installation().isContainer()) {
+            steps.add(new Step(
+                    "Add " + options + " to the JVM options in java.env." + (lines.isEmpty() ? why : ""),
+                    append(
+                            List.of("SERVER_JVMFLAGS=\"$SERVER_JVMFLAGS " + options + "\""),
+                            zooCfg.resolveSibling("java.env"))));
+        }
+        return steps;
+    }
+
+    /** Returns the defaults to set in zoo.cfg, or else those to set as JVM options. A container generates its zoo.cfg. */
+    private List<String> defaultsWith(boolean isInZooCfg) {
+        return adoption.defaults().stream()
+                .filter(row -> isInZooCfg
+                        == (row.fitsInZooCfg() && !adoption.installation().isContainer()))
+                .map(row -> isInZooCfg ? row.setting() : row.option())
+                .toList();
+    }
+
+    /** The file's last line may lack its line break. If the file is new, the server's user must be able to read it. */
+    private static String append(List<String> lines, Path file) {
+        String command = "printf '%s\\n' '' " + ShellWords.line(lines) + " >> " + ShellWords.quoted(file);
+        return Files.exists(file) ? command : command + " && chmod 644 " + ShellWords.quoted(file);
     }
 
     /** With TLS or SASL between servers, the command needs this server's configuration and security options. */
@@ -156,8 +195,14 @@ final class MigrationSteps {
 
     private Step startMatriarch() {
         Path script = adoption.script();
+        List<String> options = defaultsWith(false);
         if (adoption.installation().isContainer()) {
-            return new Step("Start the Matriarch image with the same environment variables, volumes and ports.", null);
+            return new Step(
+                    "Start the Matriarch image with the same environment variables, volumes and ports"
+                            + (options.isEmpty()
+                                    ? "."
+                                    : ". Add " + String.join(" ", options) + " to the variable JVMFLAGS."),
+                    null);
         } else if (changesUnit()) {
             return new Step(
                     "In " + adoption.around().unit() + ", replace "
@@ -166,7 +211,9 @@ final class MigrationSteps {
                             + ". Then start the service.",
                     restart(adoption.around().service()));
         }
-        String command = adoption.plan().command().shown();
+        StartCommand start = adoption.plan().command();
+        // Only zkServer.sh reads java.env.
+        String command = (script == null ? start.withMoreFlags(options) : start).shown();
         boolean hasSecrets = command.contains("=***");
         String user = adoption.user();
         return new Step(

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,6 +64,11 @@ record StartCommand(
 
     StartCommand withFlags(String variable, List<String> options) {
         return new StartCommand(directory, variables, variable, options, words);
+    }
+
+    StartCommand withMoreFlags(List<String> options) {
+        return withFlags(
+                flagsVariable, Stream.concat(flags.stream(), options.stream()).toList());
     }
 
     /** Returns the command for a shell, with its secrets. */

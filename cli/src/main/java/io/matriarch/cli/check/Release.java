@@ -2,6 +2,7 @@ package io.matriarch.cli.check;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.regex.MatchResult;
@@ -12,7 +13,27 @@ import org.jspecify.annotations.Nullable;
 /** An Apache ZooKeeper release. See docs/reference/compatibility.md for the releases that can share an ensemble with Matriarch. */
 public record Release(int major, int minor, int patch) {
     private static final Pattern JAR = Pattern.compile("zookeeper-(\\d+)\\.(\\d+)\\.(\\d+)[^/]*\\.jar");
-    private static final Pattern VERSION = Pattern.compile("Zookeeper version: (\\d{1,4})\\.(\\d{1,4})\\.(\\d{1,4})");
+    private static final Pattern NUMBERS = Pattern.compile("(\\d{1,4})\\.(\\d{1,4})\\.(\\d{1,4})");
+    private static final Pattern VERSION = Pattern.compile("Zookeeper version: " + NUMBERS);
+
+    /**
+     * Parses a version such as 3.10.0.
+     *
+     * @throws IllegalArgumentException if {@code version} has another form
+     */
+    public static Release named(String version) {
+        Matcher numbers = NUMBERS.matcher(version);
+        if (!numbers.matches()) {
+            throw new IllegalArgumentException(
+                    "'" + version + "' is not a ZooKeeper release: expected three numbers, such as 3.10.0");
+        }
+        return parse(numbers);
+    }
+
+    /** Returns whether this release is {@code other} or has a higher version. */
+    public boolean isAtLeast(Release other) {
+        return Arrays.compare(new int[] {major, minor, patch}, new int[] {other.major, other.minor, other.patch}) >= 0;
+    }
 
     /** Returns the distinct releases in responses to {@code srvr}. */
     static List<Release> reportedIn(String responses) {
