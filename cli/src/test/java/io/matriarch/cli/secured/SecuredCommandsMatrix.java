@@ -447,6 +447,7 @@ class SecuredCommandsMatrix extends SecuredFixture {
 
     @Test
     @Covers("admin /commands/shed_connections")
+    @Order(LAST)
     void shedConnections() throws Exception {
         int leader = ensemble.leader();
         try (RawClient client = owner.connect(leader)) {
