@@ -11,7 +11,7 @@ import io.matriarch.server.config.ConfigCheck;
 import io.matriarch.server.config.ConfigLine;
 import io.matriarch.server.config.ConfigLine.Effect;
 import io.matriarch.server.config.MemberConfig;
-import io.matriarch.server.config.MetricsSettings;
+import io.matriarch.server.config.MetricsPort;
 import io.matriarch.server.config.Restriction;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.internal.host.StopReason;
@@ -202,10 +202,12 @@ public record ServerCheck(
         if (admin.isEnabled()) {
             ports.add(new Port(new HostPort(admin.host(), admin.port()).toString(), "admin HTTP"));
         }
-        MetricsSettings metrics = would.metrics();
-        if (metrics.isPrometheus()) {
-            ports.add(new Port(new HostPort(metrics.host(), metrics.port()).toString(), "Prometheus"));
+        for (MetricsPort metrics : would.metricsPorts()) {
+            ports.add(new Port(
+                    metrics.address().toString(),
+                    metrics.tls() == null ? "Prometheus" : "Prometheus, over " + metrics.protocols()));
         }
+
         MemberConfig own = would.ownEntry().orElse(null);
         if (own != null) {
             own.electionAddresses().forEach(at -> ports.add(new Port(bound(would, at), "leader election")));

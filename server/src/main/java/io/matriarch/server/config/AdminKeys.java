@@ -137,7 +137,7 @@ public final class AdminKeys {
     private static @Nullable QuorumTls tls(Settings settings) {
         boolean isForced = settings.get(ADMIN_HTTPS);
         int before = settings.problems().size();
-        QuorumTls keys = QuorumTlsKeys.SSL.tls(settings, isForced, !isForced, false);
+        QuorumTls keys = QuorumTlsKeys.SSL.tls(settings, SslKeys.Direction.ADMIN, isForced, !isForced, false);
         List<String> found =
                 settings.problems().subList(before, settings.problems().size());
         found.forEach(problem -> settings.warnings().add(problem + "; the admin port is disabled"));

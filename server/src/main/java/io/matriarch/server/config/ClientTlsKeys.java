@@ -67,7 +67,7 @@ final class ClientTlsKeys {
                     "must be x509 or unset: certificates are validated only against" + " ssl.trustStore");
         }
         // Compat: ZooKeeper reads the files for each connection, regardless of client.certReload.
-        QuorumTls keys = SSL.tls(settings, true, isUnified, true);
+        QuorumTls keys = SSL.tls(settings, SslKeys.Direction.INCOMING, true, isUnified, true);
         String superUser = settings.get(X509_SUPER_USER);
         int handshakes = settings.get(HANDSHAKE_LIMIT);
         return keys == null

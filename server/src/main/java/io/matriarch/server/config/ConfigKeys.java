@@ -44,6 +44,7 @@ final class ConfigKeys {
             ThrottlingKeys.CONNECTIONS,
             AdminKeys.SECTION,
             MetricsKeys.SECTION,
+            MetricsTlsKeys.SECTION,
             SyncKeys.SECTION,
             ObserverKeys.SECTION);
 

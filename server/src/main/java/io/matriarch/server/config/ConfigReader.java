@@ -134,7 +134,7 @@ final class ConfigReader {
         EnsembleKeys.checkReconfig(settings, membership, file.getParent());
         builder.observers(ObserverKeys.observers(settings));
         builder.admin(AdminKeys.admin(settings));
-        builder.metrics(MetricsKeys.metrics(settings));
+        MetricsKeys.read(settings, builder);
         builder.floods(ThrottlingKeys.floods(settings));
         AuditKeys.checkLogger(settings);
         builder.leadership(new LeadershipSettings(
@@ -200,6 +200,7 @@ final class ConfigReader {
             QuorumTls quorumTls = QuorumTlsKeys.tls(settings);
             CertificateKeys.checkAuthorization(settings, quorumTls);
             builder.quorumTls(quorumTls);
+            builder.outgoingQuorumTls(QuorumTlsKeys.separateOutgoingTls(settings));
             builder.quorumSasl(QuorumSaslKeys.sasl(settings));
             settings.attribute(Restriction.SECURITY_SETUP, first);
         } else {

@@ -36,7 +36,8 @@ public final class Key<T> {
         ADMIN_PORT,
         ENSEMBLE,
         CLIENT_TLS,
-        QUORUM_TLS
+        QUORUM_TLS,
+        PROMETHEUS
     }
 
     /** The handling of an integer that is out of range. */

@@ -6,7 +6,7 @@ package io.matriarch.server.config;
  * @param isPrometheus whether ZooKeeper's Prometheus provider is configured; if so, the server opens a dedicated port and {@code mntr} uses
  *     that provider's names
  * @param host a host name or IP address; 0.0.0.0 for all addresses
- * @param port the port; 0 selects a free one
+ * @param port the plaintext port, or the HTTPS port if there is no other; 0 selects a free one
  * @param exportsJvm whether JVM metrics are included
  */
 public record MetricsSettings(boolean isPrometheus, String host, int port, boolean exportsJvm) {

@@ -4,7 +4,8 @@ import java.util.List;
 
 /**
  * The TLS settings for one kind of port (SURFACE-9). They come from sslQuorum, portUnification and ssl.quorum.* for ports between servers,
- * and from ssl.* for client ports ({@link ClientTlsSettings}).
+ * and from ssl.* for client ports ({@link ClientTlsSettings}). If each direction has its own stores, a server's configuration returns
+ * those for incoming connections.
  *
  * @param use the kind of port
  * @param isSpoken whether outgoing connections use TLS; incoming ones must then use it too, unless {@code isUnified}
@@ -42,7 +43,9 @@ public record QuorumTls(
         /** Election, quorum and admin ports. */
         SERVERS("ssl.quorum.", "TLS between servers"),
         /** Client ports. */
-        CLIENTS("ssl.", "TLS for clients");
+        CLIENTS("ssl.", "TLS for clients"),
+        /** The Prometheus port. */
+        METRICS("metricsProvider.ssl.", "TLS on the metrics port");
 
         private final String prefix;
         private final String words;

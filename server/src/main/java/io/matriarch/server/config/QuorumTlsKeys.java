@@ -3,6 +3,7 @@ package io.matriarch.server.config;
 import static io.matriarch.server.config.Key.Feature.ENSEMBLE;
 
 import io.matriarch.server.config.Key.Feature;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The settings of TLS between servers (SURFACE-9). */
@@ -32,12 +33,36 @@ final class QuorumTlsKeys {
 
     private QuorumTlsKeys() {}
 
-    /** Returns null if sslQuorum and portUnification are off, or if a store is invalid. */
+    /** Returns the settings for incoming connections; null if sslQuorum and portUnification are off, or if a store is invalid. */
     static @Nullable QuorumTls tls(Settings settings) {
+        return tls(settings, SslKeys.Direction.INCOMING);
+    }
+
+    /** Returns the settings for outgoing connections; null unless their stores differ from those of incoming ones and are valid. */
+    static @Nullable QuorumTls separateOutgoingTls(Settings settings) {
+        if (!SSL.hasSeparateStores(settings)) {
+            return null;
+        }
+        int problems = settings.problems().size();
+        int warnings = settings.warnings().size();
+        QuorumTls tls = tls(settings, SslKeys.Direction.OUTGOING);
+
+        // Both directions report the findings in the settings that they share.
+        removeRepeated(settings.problems(), problems);
+        removeRepeated(settings.warnings(), warnings);
+        return tls;
+    }
+
+    private static void removeRepeated(List<String> findings, int first) {
+        findings.subList(first, findings.size()).removeAll(List.copyOf(findings.subList(0, first)));
+    }
+
+    /** Like {@link #tls(Settings)}, for either direction. */
+    static @Nullable QuorumTls tls(Settings settings, SslKeys.Direction direction) {
         boolean isSpoken = settings.get(SSL_QUORUM_ENABLED);
         boolean isUnified = settings.get(QUORUM_UNIFICATION);
         boolean isReloaded = settings.get(QUORUM_RELOAD);
-        return isSpoken || isUnified ? SSL.tls(settings, isSpoken, isUnified, isReloaded) : null;
+        return isSpoken || isUnified ? SSL.tls(settings, direction, isSpoken, isUnified, isReloaded) : null;
     }
 
     private enum Effect implements Explanation {

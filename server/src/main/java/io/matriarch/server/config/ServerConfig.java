@@ -58,9 +58,11 @@ public final class ServerConfig {
     private final LeadershipSettings leadership;
     private final ObserverSettings observers;
     private final @Nullable QuorumTls quorumTls;
+    private final @Nullable QuorumTls outgoingQuorumTls;
     private final @Nullable QuorumSasl quorumSasl;
     private final AdminSettings admin;
     private final MetricsSettings metrics;
+    private final List<MetricsPort> metricsPorts;
 
     /** Copies the values of the builder, without validating them. */
     ServerConfig(Builder builder, List<String> warnings) {
@@ -88,9 +90,11 @@ public final class ServerConfig {
         leadership = builder.leadership;
         observers = builder.observers;
         quorumTls = builder.quorumTls;
+        outgoingQuorumTls = builder.outgoingQuorumTls == null ? quorumTls : builder.outgoingQuorumTls;
         quorumSasl = builder.quorumSasl;
         admin = builder.admin;
         metrics = builder.metrics;
+        metricsPorts = builder.metricsPorts;
         znodes = clientTls == null
                 ? builder.znodes
                 : builder.znodes.withSchemes(builder.znodes.schemes().with("x509", CertificateScheme.SUBJECT));
@@ -301,6 +305,16 @@ public final class ServerConfig {
         return Optional.ofNullable(quorumTls);
     }
 
+    /**
+     * Returns {@link #quorumTls} with the stores for outgoing connections.
+     *
+     * @hidden
+     */
+    @Internal
+    public Optional<QuorumTls> outgoingQuorumTls() {
+        return Optional.ofNullable(outgoingQuorumTls);
+    }
+
     /** Returns the settings for SASL between servers; empty if it is disabled. */
     public Optional<QuorumSasl> quorumSasl() {
         return Optional.ofNullable(quorumSasl);
@@ -389,6 +403,16 @@ public final class ServerConfig {
         return sasl != null && sasl.acceptor() instanceof QuorumSasl.Passwords && get(QuorumSaslKeys.FIPS_MODE);
     }
 
+    /**
+     * Returns the dedicated Prometheus ports. At most one of them uses TLS.
+     *
+     * @hidden
+     */
+    @Internal
+    public List<MetricsPort> metricsPorts() {
+        return metricsPorts;
+    }
+
     /** Returns the configuration warnings to show to the operator, one line each. */
     public List<String> warnings() {
         return warnings;
@@ -427,6 +451,7 @@ public final class ServerConfig {
             case ENSEMBLE -> !members.isEmpty();
             case CLIENT_TLS -> clientTls != null;
             case QUORUM_TLS -> quorumTls != null || admin.tls() != null;
+            case PROMETHEUS -> metrics.isPrometheus();
         };
     }
 
@@ -464,9 +489,11 @@ public final class ServerConfig {
         private LeadershipSettings leadership = LeadershipSettings.DEFAULT;
         private ObserverSettings observers = ObserverSettings.DEFAULT;
         private @Nullable QuorumTls quorumTls;
+        private @Nullable QuorumTls outgoingQuorumTls;
         private @Nullable QuorumSasl quorumSasl;
         private AdminSettings admin = AdminSettings.NONE;
         private MetricsSettings metrics = MetricsSettings.DEFAULT;
+        private List<MetricsPort> metricsPorts = List.of();
 
         /** Shares {@code values} with the caller, which can add to it until the configuration is built. */
         Builder(Map<Key<?>, Object> values) {
@@ -693,8 +720,13 @@ public final class ServerConfig {
             this.floods = floods;
         }
 
-        void metrics(MetricsSettings metrics) {
+        void outgoingQuorumTls(@Nullable QuorumTls separate) {
+            outgoingQuorumTls = separate;
+        }
+
+        void metrics(MetricsSettings metrics, List<MetricsPort> ports) {
             this.metrics = metrics;
+            this.metricsPorts = List.copyOf(ports);
         }
 
         private <T> void set(Key<T> key, T value) {

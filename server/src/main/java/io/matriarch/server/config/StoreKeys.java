@@ -5,10 +5,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** The settings of a key store or trust store. They are not protective, because a port that needs them does not open without them. */
+/** The settings of a key store or trust store. They are not protective by default, because a port does not open without its stores. */
 final class StoreKeys {
     private static final String NO_BCFKS = "BCFKS stores need a library that Matriarch does not include; convert the"
             + " store with keytool -importkeystore -deststoretype PKCS12 and use the new file";
@@ -36,6 +37,15 @@ final class StoreKeys {
         passwordPath = section.key(prefix + "passwordPath", TextSyntax.FILE_NAME, "")
                 .conditional()
                 .doc("This file contains the password, and takes precedence over `password`.");
+    }
+
+    List<Key<String>> keys() {
+        return List.of(location, type, password, passwordPath);
+    }
+
+    /** Returns this store if it has a location, or else {@code shared}. Compat: the type and the password are not inherited. */
+    StoreKeys or(StoreKeys shared, Settings settings) {
+        return settings.isGiven(location) ? this : shared;
     }
 
     /** Returns null after reporting an error. {@code alternative} ends the error for a missing store. */

@@ -60,11 +60,13 @@ public final class ToolConfig {
      * @hidden
      */
     public record Observer(Path file, @Nullable Map<String, String> values) {
-        /** Returns the TLS settings; empty for plaintext. */
+        /** Returns the TLS settings for outgoing connections; empty for plaintext. */
         public Optional<QuorumTls> tls() {
             Settings settings = settings();
             boolean isUsed = settings.get(QuorumTlsKeys.SSL_QUORUM_ENABLED);
-            return valid(settings, Optional.ofNullable(isUsed ? QuorumTlsKeys.tls(settings) : null));
+            return valid(
+                    settings,
+                    Optional.ofNullable(isUsed ? QuorumTlsKeys.tls(settings, SslKeys.Direction.OUTGOING) : null));
         }
 
         /** Returns the SASL settings; empty if the observer does not authenticate. */

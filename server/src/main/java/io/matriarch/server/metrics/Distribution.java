@@ -7,7 +7,7 @@ package io.matriarch.server.metrics;
  * @param sum the sum of those values
  * @param min the minimum; 0 if there are no values
  * @param max the maximum; 0 if there are no values
- * @param recent the quantiles of the last 5 to 10 minutes
+ * @param recent the quantiles of the current and the previous period
  */
 record Distribution(long count, double sum, double min, double max, Quantiles recent) {
     static final Distribution NOTHING = new Distribution(0, 0, 0, 0, share -> Double.NaN);

@@ -104,7 +104,7 @@ public final class Metrics {
         register(name, () -> new Family(name, type, help, samples.get()));
     }
 
-    /** Starts a new quantile period. Call it every five minutes. Quantiles cover the current and the previous period. */
+    /** Starts a new quantile period. Call it at a fixed interval. Quantiles cover the current and the previous period. */
     public void nextPeriod() {
         periods.next();
     }

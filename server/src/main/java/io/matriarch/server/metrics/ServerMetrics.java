@@ -2,6 +2,7 @@ package io.matriarch.server.metrics;
 
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.tree.QuotaTotals;
+import io.matriarch.server.config.MetricsKeys;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.internal.Internal;
 import io.matriarch.server.link.OpenFiles;
@@ -16,9 +17,6 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public final class ServerMetrics {
-    /** Quantiles cover the last two periods. */
-    private static final int PERIOD_MINUTES = 5;
-
     /** Compat: the interval of ZooKeeper's JVM pause monitor. */
     private static final int PAUSE_PROBE_MILLIS = 500;
 
@@ -69,7 +67,8 @@ public final class ServerMetrics {
             registry.gauge(
                     "max_file_descriptor_count", "limit on open file descriptors (ulimit -n)", files.most()::getAsLong);
         }
-        loop.scheduleWithFixedDelay(registry::nextPeriod, PERIOD_MINUTES, PERIOD_MINUTES, TimeUnit.MINUTES);
+        int periodSeconds = config.get(MetricsKeys.QUANTILE_PERIOD);
+        loop.scheduleWithFixedDelay(registry::nextPeriod, periodSeconds, periodSeconds, TimeUnit.SECONDS);
         Thread probe = new Thread(() -> measurePauses(log), "matriarch-pause-probe");
         probe.setDaemon(true);
         probe.start();

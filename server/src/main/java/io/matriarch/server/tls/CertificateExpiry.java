@@ -8,8 +8,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
@@ -31,23 +33,36 @@ final class CertificateExpiry {
 
     private record Entry(X509Certificate certificate, KeyStoreFile file, String remedy) {}
 
-    /** @param usesTrustStore whether the port verifies the other side's certificate */
-    CertificateExpiry(TlsMaterial material, boolean usesTrustStore, Instant now) {
-        List<X509Certificate> own = material.presentedChains(now).stream()
-                .flatMap(List::stream)
-                .distinct()
-                .toList();
-        own.forEach(each -> entries.add(new Entry(each, material.source().keys().file(), "renew it")));
-        List<X509Certificate> trusted = usesTrustStore ? material.trusted() : List.of();
+    /**
+     * @param materials the stores of each direction
+     * @param usesTrustStore whether the port verifies the other side's certificate
+     */
+    CertificateExpiry(List<TlsMaterial> materials, boolean usesTrustStore, Instant now) {
+        List<X509Certificate> own = new ArrayList<>();
+        Set<Entry> found = new LinkedHashSet<>();
+        for (TlsMaterial material : materials) {
+            material.presentedChains(now).stream().flatMap(List::stream).forEach(each -> {
+                own.add(each);
+                found.add(new Entry(each, material.source().keys().file(), "renew it"));
+            });
+        }
+        if (usesTrustStore) {
+            materials.forEach(material -> addTrusted(material, own, found));
+        }
+        entries.addAll(found);
+        entries.sort(Comparator.comparing(entry -> CertificateChains.expiryOf(entry.certificate())));
+    }
+
+    private static void addTrusted(TlsMaterial material, List<X509Certificate> own, Set<Entry> found) {
+        List<X509Certificate> trusted = material.trusted();
         for (X509Certificate each : trusted) {
             boolean isUsed = trusted.size() <= MAX_TRUSTED
                     || own.stream().anyMatch(issued -> CertificateChains.isIssuedBy(issued, each));
             if (isUsed && !own.contains(each) && trusted.stream().noneMatch(other -> renews(other, each))) {
-                entries.add(
+                found.add(
                         new Entry(each, material.source().trust().file(), "replace it, or remove it if it is unused"));
             }
         }
-        entries.sort(Comparator.comparing(entry -> CertificateChains.expiryOf(entry.certificate())));
     }
 
     private static boolean renews(X509Certificate later, X509Certificate earlier) {

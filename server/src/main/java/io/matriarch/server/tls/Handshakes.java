@@ -167,7 +167,8 @@ final class Handshakes {
             } else if (HandshakeFailure.isHangUp(done.cause()) && SilentSoFar.is(channel)) {
                 refuse(channel, passage, "it closed the connection without sending data");
             } else {
-                String why = HandshakeFailure.explain(done.cause(), other, config);
+                String why = HandshakeFailure.explain(
+                        done.cause(), other, materialOf(engine).config());
                 if (HandshakeFailure.isHangUp(done.cause())) {
                     // This also happens normally when either side closes a connection that it no longer needs.
                     warnings.warnIfRepeated(why);
@@ -210,7 +211,7 @@ final class Handshakes {
         }
         String objection = other.objection().apply(shown);
         boolean asksDns = objection != null && other.isUnnamed() && config.allowsReverseLookup();
-        RevocationCheck revocation = context.revocation();
+        RevocationCheck revocation = materialOf(tls.engine()).revocation();
         if (!asksDns && (revocation == null || objection != null)) {
             conclude(channel, passage, objection);
             return;
@@ -227,6 +228,10 @@ final class Handshakes {
         if (!isBegun) {
             conclude(channel, passage, "too many concurrent TLS handshakes; " + other.name() + " must retry");
         }
+    }
+
+    private TlsMaterial materialOf(SSLEngine engine) {
+        return engine.getUseClientMode() ? context.outgoingMaterial() : context.material();
     }
 
     private void concludeOnEventLoop(Channel channel, Gate.Passage passage, @Nullable String verdict) {

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 
 /**
  * Predicts which certificates {@link PeerHostnameVerifier} will reject, from a server's stores and without connecting to other servers.
- * ZooKeeper 3.9 verifies no host names between servers in its default FIPS mode, so a working ensemble can have such certificates.
+ * ZooKeeper 3.9.5 verifies no host names between servers in its default FIPS mode, so a working ensemble can have such certificates.
  *
  * <p>The other servers' certificates are checked only if the trust store holds them instead of a CA.
  */
@@ -35,7 +35,7 @@ public final class HostnameForecast {
     private static final int LOOKUP_MILLIS = 2000;
 
     private static final String FIX = ". Issue a certificate with the host as a subject alternative name, or set"
-            + " ssl.quorum.hostnameVerification=false on all servers. ZooKeeper 3.9 skips this check unless fips-mode=false";
+            + " ssl.quorum.hostnameVerification=false on all servers. ZooKeeper up to 3.9.5 skips this check unless fips-mode=false";
 
     private final QuorumTls tls;
     private final List<Mismatch> mismatches = new ArrayList<>();
@@ -99,7 +99,8 @@ public final class HostnameForecast {
 
     private void checkMembers(ServerConfig config) throws GeneralSecurityException, IOException {
         List<X509Certificate> own = certificates(tls.keyStore(), true);
-        List<X509Certificate> trusted = certificates(tls.trustStore(), false);
+        QuorumTls outgoing = config.outgoingQuorumTls().orElseThrow();
+        List<X509Certificate> trusted = certificates(outgoing.trustStore(), false);
         // Without a CA, the trust store holds the certificates of all servers, so those of the others are known too.
         boolean areAllKnown =
                 trusted.containsAll(own) && trusted.stream().allMatch(each -> each.getBasicConstraints() < 0);
@@ -109,18 +110,50 @@ public final class HostnameForecast {
                         member,
                         own,
                         "this server's certificate in " + tls.keyStore().location() + " is",
-                        "other Matriarch servers will reject it");
+                        "other Matriarch servers will reject it",
+                        true);
+                checkOutgoing(config, member, outgoing.keyStore());
             } else if (areAllKnown) {
                 check(
                         member,
                         trusted,
-                        "the certificates in " + tls.trustStore().location() + " are",
-                        "this server will reject that server");
+                        "the certificates in " + outgoing.trustStore().location() + " are",
+                        "this server will reject that server",
+                        true);
             }
         }
     }
 
-    private void check(MemberConfig member, List<X509Certificate> certificates, String subject, String consequence) {
+    /** On an incoming connection, a server accepts the host of any member. */
+    private void checkOutgoing(ServerConfig config, MemberConfig self, KeyStoreFile keyStore)
+            throws GeneralSecurityException, IOException {
+        if (keyStore.equals(tls.keyStore())
+                || !tls.verifiesClients()
+                || tls.clientAuth() == QuorumTls.ClientAuth.NONE) {
+            return;
+        }
+        List<X509Certificate> own = certificates(keyStore, true);
+        List<CertificateNames> names = own.stream().map(CertificateNames::of).toList();
+        if (config.members().stream()
+                .flatMap(member -> member.addresses().stream())
+                .noneMatch(address -> include(names, address.host()))) {
+            // The source address of a connection can differ from the host of the server line, so the result is not
+            // certain.
+            check(
+                    self,
+                    own,
+                    "this server's certificate in " + keyStore.location() + " is",
+                    "other Matriarch servers will reject it unless it matches the source address of the connection",
+                    false);
+        }
+    }
+
+    private void check(
+            MemberConfig member,
+            List<X509Certificate> certificates,
+            String subject,
+            String consequence,
+            boolean isCertain) {
         List<CertificateNames> names =
                 certificates.stream().map(CertificateNames::of).toList();
         for (String host :
@@ -136,7 +169,7 @@ public final class HostnameForecast {
                                         .collect(Collectors.joining(", ")) + ", not for " + host
                                 + ", the host of server." + member.sid() + ": with sslQuorum=true, " + consequence
                                 + condition + FIX,
-                        match == Match.NO && tls.isSpoken()));
+                        isCertain && match == Match.NO && tls.isSpoken()));
             }
         }
     }

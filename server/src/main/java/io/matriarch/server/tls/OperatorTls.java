@@ -8,11 +8,12 @@ import io.netty.channel.Channel;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * TLS on the admin port, with the same keys as TLS between servers (SURFACE-9). Its clients are users and tools, not servers, so host names
- * in their certificates are not verified.
+ * TLS on the admin and metrics ports (SURFACE-9). Their clients are users and tools, not servers, so host names in their certificates are
+ * not verified.
  */
 public final class OperatorTls implements Gate {
     private final TlsContext context;
@@ -21,7 +22,7 @@ public final class OperatorTls implements Gate {
     private volatile @Nullable Combined combined;
 
     /** A context for one version of each store. A reload replaces it, so that no session of a removed CA can be resumed. */
-    private record Combined(TlsMaterial own, TlsMaterial clients, SslContext server) {}
+    private record Combined(TlsMaterial own, @Nullable TlsMaterial clients, SslContext server) {}
 
     /**
      * Creates the gate.
@@ -64,26 +65,27 @@ public final class OperatorTls implements Gate {
 
     private SslContext server() {
         boolean isRequired = context.config().clientAuth() == QuorumTls.ClientAuth.NEED;
-        if (callers == null || (isRequired && !callers.admitsClients())) {
-            return context.server();
-        }
         TlsMaterial own = context.material();
-        TlsMaterial clients = callers.material();
+        TlsMaterial clients = callers == null || (isRequired && !callers.admitsClients()) ? null : callers.material();
         Combined known = combined;
-        if (known == null || !known.own().equals(own) || !known.clients().equals(clients)) {
-            OperatorTrustManager trust =
-                    new OperatorTrustManager(isRequired ? List.of(own, clients) : List.of(clients), isRequired);
-            known = new Combined(
-                    own,
-                    clients,
-                    own.serverTrusting(context.config(), trust, isRequired ? ClientAuth.REQUIRE : ClientAuth.OPTIONAL));
+        if (known == null || !known.own().equals(own) || !Objects.equals(known.clients(), clients)) {
+            known = new Combined(own, clients, newServer(own, clients, isRequired));
             combined = known;
         }
         return known.server();
     }
 
+    private static SslContext newServer(TlsMaterial own, @Nullable TlsMaterial clients, boolean isRequired) {
+        if (clients == null) {
+            return own.serverTrusting(own.httpTrust(), TlsMaterial.clientAuthOf(own.config()));
+        }
+        OperatorTrustManager trust =
+                new OperatorTrustManager(isRequired ? List.of(own, clients) : List.of(clients), isRequired);
+        return own.serverTrusting(trust, isRequired ? ClientAuth.REQUIRE : ClientAuth.OPTIONAL);
+    }
+
     @Override
     public void dialled(Channel channel, HostPort address, Passage passage) {
-        throw new UnsupportedOperationException("admin ports do not make outgoing connections");
+        throw new UnsupportedOperationException("HTTP ports do not make outgoing connections");
     }
 }

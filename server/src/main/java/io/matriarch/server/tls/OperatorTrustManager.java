@@ -28,7 +28,7 @@ final class OperatorTrustManager extends X509ExtendedTrustManager {
                 new CertificateException("neither ssl.quorum.trustStore nor ssl.trustStore trusts the certificate");
         for (TlsMaterial store : stores) {
             try {
-                store.trust().checkClientTrusted(chain, type, engine);
+                store.httpTrust().checkClientTrusted(chain, type, engine);
                 return;
             } catch (CertificateException e) {
                 failure.addSuppressed(e);

@@ -55,11 +55,14 @@ public final class PeerAuthorization implements Gate {
                         .isPresent()
                 && config.quorumSasl().filter(QuorumSasl::requires).isEmpty()
                 && !config.get(CertificateKeys.MEMBERS_ONLY);
+        boolean isSeparate = !config.quorumTls()
+                .map(QuorumTls::trustStore)
+                .equals(config.outgoingQuorumTls().map(QuorumTls::trustStore));
         return isOpen
-                ? List.of(
-                        "any certificate that ssl.quorum.trustStore trusts can join as an observer and copy all data, regardless of ACLs;"
-                                + " set matriarch.quorum.membersOnly=true on all servers,"
-                                + " and list the subjects of backups in matriarch.quorum.backupSubjects")
+                ? List.of("any certificate that ssl.quorum." + (isSeparate ? "server." : "")
+                        + "trustStore trusts can join as an observer and copy all data, regardless of ACLs;"
+                        + " set matriarch.quorum.membersOnly=true on all servers,"
+                        + " and list the subjects of backups in matriarch.quorum.backupSubjects")
                 : List.of();
     }
 

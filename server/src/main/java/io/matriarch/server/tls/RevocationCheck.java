@@ -99,8 +99,8 @@ final class RevocationCheck {
             cause = cause.getCause();
         }
         return "cannot determine the revocation status of its certificate (" + innermost(failure)
-                + "); make the CRL and OCSP URLs in the certificate reachable from this server, or disable "
-                + use.key("crl") + " and " + use.key("ocsp");
+                + "); make the CRL and OCSP URLs in the certificate reachable from this server, or set "
+                + use.key("crl") + "=false and " + use.key("ocsp") + "=false";
     }
 
     private static String innermost(Throwable failure) {

@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +36,10 @@ public final class TlsContext {
     }
 
     private final QuorumTls config;
+
+    /** The settings for incoming connections, followed by those for outgoing ones if their stores differ. */
+    private final List<QuorumTls> directions;
+
     private final boolean connectsToPeers;
     private volatile Tested current;
     private volatile @Nullable String reloadFailure;
@@ -43,15 +48,25 @@ public final class TlsContext {
     private volatile boolean isStale;
 
     /** The content of the files at the last call of {@link #reloadIfChanged}. */
-    private TlsMaterial.Source lastSeen;
+    private List<TlsMaterial.Source> lastSeen;
     /** When {@link #lastSeen} was last rejected, or null. */
     private @Nullable Instant rejectedAt;
 
+    /** {@code materials} has an entry for each of {@link #directions}. */
     private record Tested(
-            TlsMaterial material,
+            List<TlsMaterial> materials,
             Map<Problem, String> problems,
             CertificateExpiry expiry,
-            List<String> trustedFingerprints) {}
+            List<String> trustedFingerprints) {
+        List<TlsMaterial.Source> sources() {
+            return materials.stream().map(TlsMaterial::source).toList();
+        }
+
+        /** Returns stores that have no valid certificate at {@code now}, if there are any. */
+        Optional<TlsMaterial> invalid(Instant now) {
+            return materials.stream().filter(material -> !material.isValid(now)).findFirst();
+        }
+    }
 
     /**
      * Loads the keys and certificates.
@@ -59,17 +74,18 @@ public final class TlsContext {
      * @throws TlsException if a store is invalid or no handshake can succeed; the message names the file and the cause
      */
     public TlsContext(QuorumTls config) {
-        this(config, false);
+        this(config, null);
         String failure = current.problems().get(Problem.UNUSABLE);
         if (failure != null) {
             throw new TlsException(failure, null);
         }
     }
 
-    private TlsContext(QuorumTls config, boolean connectsToPeers) {
+    private TlsContext(QuorumTls config, @Nullable QuorumTls outgoing) {
         this.config = config;
-        this.connectsToPeers = connectsToPeers;
-        this.lastSeen = TlsMaterial.Source.read(config);
+        this.directions = outgoing == null || outgoing.equals(config) ? List.of(config) : List.of(config, outgoing);
+        this.connectsToPeers = outgoing != null;
+        this.lastSeen = readStores();
         this.current = test(lastSeen, Instant.now());
     }
 
@@ -80,18 +96,33 @@ public final class TlsContext {
      * @throws TlsException if a store is invalid; the message names the file and the cause
      */
     public static TlsContext load(QuorumTls config, boolean connectsToPeers) {
-        return new TlsContext(config, connectsToPeers);
+        return of(config, connectsToPeers ? config : null);
+    }
+
+    /**
+     * Like {@link #load}, with stores for each direction.
+     *
+     * @param outgoing {@code incoming} with the stores for connections to other servers; null if there are no such connections
+     */
+    @Internal
+    public static TlsContext of(QuorumTls incoming, @Nullable QuorumTls outgoing) {
+        return new TlsContext(incoming, outgoing);
     }
 
     QuorumTls config() {
         return config;
     }
 
+    /** Returns the current stores for incoming connections. */
     TlsMaterial material() {
-        return current.material();
+        return current.materials().get(0);
     }
 
-    /** Returns the fingerprints of the certificates in use: {@code own} and the list {@code trusted}. */
+    TlsMaterial outgoingMaterial() {
+        return current.materials().get(directions.size() - 1);
+    }
+
+    /** Returns the fingerprints of the certificates in use on incoming connections: {@code own} and the list {@code trusted}. */
     @Internal
     public Map<String, Object> fingerprints() {
         TlsMaterial material = material();
@@ -105,18 +136,18 @@ public final class TlsContext {
     }
 
     SslContext server() {
-        return current.material().server();
+        return material().server();
     }
 
     /** Returns the current context for outgoing connections. */
     public SslContext client() {
-        return current.material().client();
+        return outgoingMaterial().client();
     }
 
     /** Returns null if revocation checking is disabled. */
     @Internal
     public @Nullable RevocationCheck revocation() {
-        return current.material().revocation();
+        return material().revocation();
     }
 
     /** Returns why no handshake can succeed with the keys in use, if that is so. */
@@ -171,9 +202,9 @@ public final class TlsContext {
      * @return whether the stores were reloaded
      */
     public synchronized boolean reloadIfChanged(Instant now) {
-        TlsMaterial.Source source = TlsMaterial.Source.read(config);
+        List<TlsMaterial.Source> source = readStores();
         if (!config.isReloaded()) {
-            isStale = !source.equals(current.material().source());
+            isStale = !source.equals(current.sources());
             return false;
         }
         if (!source.equals(lastSeen)) {
@@ -181,7 +212,7 @@ public final class TlsContext {
             rejectedAt = null;
             return false;
         }
-        if (source.equals(current.material().source())) {
+        if (source.equals(current.sources())) {
             reloadFailure = null;
             return false;
         }
@@ -202,13 +233,20 @@ public final class TlsContext {
         }
     }
 
-    private Tested test(TlsMaterial.Source source, Instant now) {
-        TlsMaterial material = TlsMaterial.load(config, source);
+    private List<TlsMaterial.Source> readStores() {
+        return directions.stream().map(TlsMaterial.Source::read).toList();
+    }
+
+    private Tested test(List<TlsMaterial.Source> sources, Instant now) {
+        List<TlsMaterial> materials = IntStream.range(0, directions.size())
+                .mapToObj(i -> TlsMaterial.load(directions.get(i), sources.get(i)))
+                .toList();
+        TlsMaterial material = materials.get(0);
         boolean usesTrustStore = connectsToPeers || config.clientAuth() != QuorumTls.ClientAuth.NONE;
         return new Tested(
-                material,
-                TlsSelfTest.run(config, material, connectsToPeers),
-                new CertificateExpiry(material, usesTrustStore, now),
+                materials,
+                TlsSelfTest.run(material, connectsToPeers ? materials.get(materials.size() - 1) : null),
+                new CertificateExpiry(materials, usesTrustStore, now),
                 material.trusted().stream()
                         .sorted(Comparator.comparing(X509Certificate::getNotBefore)
                                 .reversed())
@@ -220,15 +258,17 @@ public final class TlsContext {
 
     /** Rejects unusable keys. While the keys in use still work, also rejects keys with a problem that those do not have. */
     private void rejectIfWorse(Tested next, Instant now) {
-        boolean isWorking = failure().isEmpty() && current.material().isValid(now);
+        boolean isWorking = failure().isEmpty() && current.invalid(now).isEmpty();
         next.problems().forEach((problem, text) -> {
             if (problem == Problem.UNUSABLE || (isWorking && !current.problems().containsKey(problem))) {
                 throw new TlsException(text, null);
             }
         });
-        if (isWorking && !next.material().isValid(now)) {
-            X509Certificate leaf = next.material().presentedChains(now).get(0).get(0);
-            throw new TlsException(CertificateExpiry.describeInvalid(leaf, config.keyStore(), now, "renew it"), null);
+        TlsMaterial invalid = next.invalid(now).orElse(null);
+        if (isWorking && invalid != null) {
+            X509Certificate leaf = invalid.presentedChains(now).get(0).get(0);
+            throw new TlsException(
+                    CertificateExpiry.describeInvalid(leaf, invalid.config().keyStore(), now, "renew it"), null);
         }
     }
 }

@@ -10,6 +10,8 @@ import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
+import java.security.cert.PKIXBuilderParameters;
+import java.security.cert.TrustAnchor;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Arrays;
@@ -18,6 +20,10 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.net.ssl.CertPathTrustManagerParameters;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
@@ -28,15 +34,19 @@ import org.jspecify.annotations.Nullable;
  * The result of loading a key store and a trust store once.
  *
  * @param chains the certificate chain of each private key, by alias
+ * @param trust checks no revocation, which is left to {@code revocation}
+ * @param httpTrust also applies the JVM's revocation properties, as ZooKeeper's HTTP ports do
  * @param trusted the certificates in the trust store
  * @param revocation null if revocation checking is disabled
  */
 record TlsMaterial(
+        QuorumTls config,
         Source source,
         KeyStore keyStore,
         Map<String, List<X509Certificate>> chains,
         KeyManagerFactory keys,
         X509ExtendedTrustManager trust,
+        X509ExtendedTrustManager httpTrust,
         List<X509Certificate> trusted,
         SslContext server,
         SslContext client,
@@ -71,15 +81,11 @@ record TlsMaterial(
             TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
             KeyStore trustStore = source.trust().parse(true);
             factory.init(trustStore);
-            X509ExtendedTrustManager trust =
-                    new SubjectReportingTrustManager((X509ExtendedTrustManager) factory.getTrustManagers()[0]);
+            X509ExtendedTrustManager httpTrust = managerOf(factory);
+            X509ExtendedTrustManager trust = withoutRevocation(httpTrust);
+
             SslContext server = common(SslContextBuilder.forServer(keys), config, trust)
-                    .clientAuth(
-                            switch (config.clientAuth()) {
-                                case NEED -> ClientAuth.REQUIRE;
-                                case WANT -> ClientAuth.OPTIONAL;
-                                case NONE -> ClientAuth.NONE;
-                            })
+                    .clientAuth(clientAuthOf(config))
                     .build();
             SslContext client = common(SslContextBuilder.forClient().keyManager(keys), config, trust)
                     // Host names are verified after the handshake, which allows a better error message.
@@ -89,11 +95,13 @@ record TlsMaterial(
                     ? null
                     : new RevocationCheck(trustStore, config.revocation(), config.use());
             return new TlsMaterial(
+                    config,
                     source,
                     keyStore,
                     chains,
                     keys,
                     trust,
+                    httpTrust,
                     List.of(trust.getAcceptedIssuers()),
                     server,
                     client,
@@ -101,6 +109,35 @@ record TlsMaterial(
         } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
             throw new TlsException(config.use() + " cannot be set up: " + e.getMessage(), e);
         }
+    }
+
+    static ClientAuth clientAuthOf(QuorumTls config) {
+        return switch (config.clientAuth()) {
+            case NEED -> ClientAuth.REQUIRE;
+            case WANT -> ClientAuth.OPTIONAL;
+            case NONE -> ClientAuth.NONE;
+        };
+    }
+
+    private static X509ExtendedTrustManager managerOf(TrustManagerFactory factory) {
+        return new SubjectReportingTrustManager((X509ExtendedTrustManager) factory.getTrustManagers()[0]);
+    }
+
+    /** The JDK's own check would override crl=false, and would block the event loop while it fetches a revocation list. */
+    private static X509ExtendedTrustManager withoutRevocation(X509ExtendedTrustManager trust)
+            throws GeneralSecurityException {
+        Set<TrustAnchor> anchors = Stream.of(trust.getAcceptedIssuers())
+                .map(certificate -> new TrustAnchor(certificate, null))
+                .collect(Collectors.toSet());
+        if (anchors.isEmpty()) {
+            return trust;
+        }
+
+        PKIXBuilderParameters parameters = new PKIXBuilderParameters(anchors, null);
+        parameters.setRevocationEnabled(false);
+        TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
+        factory.init(new CertPathTrustManagerParameters(parameters));
+        return managerOf(factory);
     }
 
     /** Returns the best chain for each key algorithm. The JDK does not present an expired certificate if it has a valid one. */
@@ -118,7 +155,7 @@ record TlsMaterial(
     }
 
     /** Returns a server context with these keys, another trust manager, and its own session cache. */
-    SslContext serverTrusting(QuorumTls config, TrustManager other, ClientAuth clientAuth) {
+    SslContext serverTrusting(TrustManager other, ClientAuth clientAuth) {
         try {
             return common(SslContextBuilder.forServer(keys), config, other)
                     .clientAuth(clientAuth)

@@ -1,6 +1,7 @@
 package io.matriarch.server.tls;
 
 import io.matriarch.keys.internal.CertificateChains;
+import io.matriarch.server.config.KeyStoreFile;
 import io.matriarch.server.config.QuorumTls;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
@@ -34,64 +36,80 @@ final class TlsSelfTest {
         DAMAGED_TRUST_STORE,
         /** Certificates are optional, but none would be accepted. */
         NOTHING_TRUSTED,
-        WRONG_KEY_USAGE,
+        NO_SERVER_USAGE,
+        NO_CLIENT_USAGE,
         /** A server with the same stores would reject this one. */
         REJECTED_BY_PEERS
     }
 
     private final QuorumTls config;
     private final TlsMaterial material;
-    private final boolean connectsToPeers;
+    private final @Nullable TlsMaterial outgoing;
     private final Map<Problem, String> problems = new EnumMap<>(Problem.class);
 
-    private TlsSelfTest(QuorumTls config, TlsMaterial material, boolean connectsToPeers) {
-        this.config = config;
+    private TlsSelfTest(TlsMaterial material, @Nullable TlsMaterial outgoing) {
+        this.config = material.config();
         this.material = material;
-        this.connectsToPeers = connectsToPeers;
+        this.outgoing = outgoing;
     }
 
     /**
      * Returns the problems, each with its cause and fix.
      *
-     * @param connectsToPeers whether the same stores are also used for outgoing connections
+     * @param outgoing the stores for connections to other servers, which can be {@code incoming}; null if there are no such connections
      */
-    static Map<Problem, String> run(QuorumTls config, TlsMaterial material, boolean connectsToPeers) {
-        TlsSelfTest test = new TlsSelfTest(config, material, connectsToPeers);
+    static Map<Problem, String> run(TlsMaterial incoming, @Nullable TlsMaterial outgoing) {
+        TlsSelfTest test = new TlsSelfTest(incoming, outgoing);
         try {
             test.run();
         } catch (GeneralSecurityException | IOException e) {
-            throw new TlsException(config.use() + " cannot be set up: " + e.getMessage(), e);
+            throw new TlsException(incoming.config().use() + " cannot be set up: " + e.getMessage(), e);
         }
         return test.problems;
     }
 
     private void run() throws GeneralSecurityException, IOException {
+        Instant now = Instant.now();
         add(Problem.UNUSABLE, handshakeFailure());
-        add(Problem.DAMAGED_KEY_STORE, material.source().keys().damage());
-        if (!config.trustStore().equals(config.keyStore())) {
-            add(Problem.DAMAGED_TRUST_STORE, material.source().trust().damage());
+        checkStores(
+                material,
+                switch (config.clientAuth()) {
+                    case NEED -> Problem.UNUSABLE;
+                    case WANT -> Problem.NOTHING_TRUSTED;
+                    case NONE -> null;
+                });
+        add(Problem.NO_SERVER_USAGE, missingUsage(material, SERVER_AUTH, "serverAuth", now));
+        if (outgoing == null) {
+            return;
         }
-        boolean needsTrust = connectsToPeers || config.clientAuth() == QuorumTls.ClientAuth.NEED;
-        if (material.trusted().isEmpty() && (needsTrust || config.clientAuth() == QuorumTls.ClientAuth.WANT)) {
+
+        checkStores(outgoing, Problem.UNUSABLE);
+        if (config.clientAuth() != QuorumTls.ClientAuth.NONE) {
+            add(Problem.NO_CLIENT_USAGE, missingUsage(outgoing, CLIENT_AUTH, "clientAuth", now));
+        }
+
+        // The causes above, and expiry, would also fail this handshake.
+        if (Stream.of(Problem.UNUSABLE, Problem.NO_SERVER_USAGE, Problem.NO_CLIENT_USAGE)
+                        .noneMatch(problems::containsKey)
+                && material.isValid(now)
+                && outgoing.isValid(now)) {
+            checkPeerHandshake(outgoing);
+        }
+    }
+
+    /** {@code ifNothingIsTrusted} is null if the trust store is not used. */
+    private void checkStores(TlsMaterial stores, @Nullable Problem ifNothingIsTrusted) {
+        KeyStoreFile trustStore = stores.config().trustStore();
+        add(Problem.DAMAGED_KEY_STORE, stores.source().keys().damage());
+        if (!trustStore.equals(stores.config().keyStore())) {
+            add(Problem.DAMAGED_TRUST_STORE, stores.source().trust().damage());
+        }
+        if (ifNothingIsTrusted != null && stores.trusted().isEmpty()) {
             add(
-                    needsTrust ? Problem.UNUSABLE : Problem.NOTHING_TRUSTED,
-                    "trust store " + config.trustStore().location() + " contains no certificate that Java trusts,"
+                    ifNothingIsTrusted,
+                    "trust store " + trustStore.location() + " contains no certificate that Java trusts,"
                             + " which is usual for a file from 'openssl pkcs12'; use a PEM file, or add the CA with"
                             + " 'keytool -importcert'");
-        }
-        Instant now = Instant.now();
-        for (List<X509Certificate> chain : material.presentedChains(now)) {
-            checkUsage(chain.get(0), SERVER_AUTH, "serverAuth");
-            if (connectsToPeers && config.clientAuth() != QuorumTls.ClientAuth.NONE) {
-                checkUsage(chain.get(0), CLIENT_AUTH, "clientAuth");
-            }
-        }
-        // The causes above, and expiry, would also fail this handshake.
-        if (connectsToPeers
-                && !problems.containsKey(Problem.UNUSABLE)
-                && !problems.containsKey(Problem.WRONG_KEY_USAGE)
-                && material.isValid(now)) {
-            add(Problem.REJECTED_BY_PEERS, peerHandshakeFailure());
         }
     }
 
@@ -146,12 +164,11 @@ final class TlsSelfTest {
             return key("ciphersuites") + " is invalid (" + failure.getMessage()
                     + "); use Java's names, such as TLS_AES_128_GCM_SHA256, or remove the key";
         }
-        for (Map.Entry<String, List<X509Certificate>> entry : material.chains().entrySet()) {
-            String cause = keyProblem(entry.getKey(), entry.getValue().get(0));
-            if (cause != null) {
-                return cause;
-            }
+        String keyProblem = keyProblem(material);
+        if (keyProblem != null) {
+            return keyProblem;
         }
+
         List<String> algorithms = material.chains().values().stream()
                 .map(chain -> chain.get(0).getPublicKey().getAlgorithm())
                 .distinct()
@@ -163,7 +180,19 @@ final class TlsSelfTest {
                 + " suit each other and the key, and that jdk.tls.disabledAlgorithms allows them";
     }
 
-    private @Nullable String keyProblem(String alias, X509Certificate certificate) throws GeneralSecurityException {
+    private static @Nullable String keyProblem(TlsMaterial stores) throws GeneralSecurityException {
+        for (Map.Entry<String, List<X509Certificate>> entry : stores.chains().entrySet()) {
+            String cause = keyProblem(stores, entry.getKey(), entry.getValue().get(0));
+            if (cause != null) {
+                return cause;
+            }
+        }
+        return null;
+    }
+
+    private static @Nullable String keyProblem(TlsMaterial material, String alias, X509Certificate certificate)
+            throws GeneralSecurityException {
+        QuorumTls config = material.config();
         try {
             char[] password = material.source().keys().password().toCharArray();
             if (!(material.keyStore().getKey(alias, password) instanceof PrivateKey key)) {
@@ -186,28 +215,61 @@ final class TlsSelfTest {
         }
     }
 
-    private void checkUsage(X509Certificate certificate, String usage, String name) throws GeneralSecurityException {
-        List<String> usages = certificate.getExtendedKeyUsage();
-        if (usages != null && !usages.contains(usage) && !usages.contains(ANY_USAGE)) {
+    private static @Nullable String missingUsage(TlsMaterial stores, String usage, String name, Instant now)
+            throws GeneralSecurityException {
+        for (List<X509Certificate> chain : stores.presentedChains(now)) {
+            List<String> usages = chain.get(0).getExtendedKeyUsage();
+            if (usages != null && !usages.contains(usage) && !usages.contains(ANY_USAGE)) {
+                boolean isShared = usage.equals(CLIENT_AUTH) && usages.contains(SERVER_AUTH);
+                return CertificateNames.describe(chain.get(0)) + " in "
+                        + stores.config().keyStore().location()
+                        + " lacks the extended key usage " + name + ", so the other side is likely to reject it;"
+                        + " issue a certificate with " + name
+                        + (isShared
+                                ? ", which can be a separate one in "
+                                        + stores.config().use().key("client.keyStore.location")
+                                : "");
+            }
+        }
+        return null;
+    }
+
+    /** Connects this server to itself. */
+    private void checkPeerHandshake(TlsMaterial connecting) throws GeneralSecurityException {
+        SSLEngine client = connecting.client().newEngine(UnpooledByteBufAllocator.DEFAULT);
+        try {
+            MemoryHandshake.run(client, material.server().newEngine(UnpooledByteBufAllocator.DEFAULT));
+        } catch (SSLException | RuntimeException e) {
+            // The first handshake has not used a separate key for outgoing connections.
+            String keyProblem =
+                    connecting.config().keyStore().equals(config.keyStore()) ? null : keyProblem(connecting);
+            if (keyProblem != null) {
+                add(Problem.UNUSABLE, keyProblem);
+                return;
+            }
+
+            boolean isServerAccepted = isAcceptedBy(connecting);
+            QuorumTls rejecting = isServerAccepted ? config : connecting.config();
+            QuorumTls rejected = isServerAccepted ? connecting.config() : config;
             add(
-                    Problem.WRONG_KEY_USAGE,
-                    CertificateNames.describe(certificate) + " in "
-                            + config.keyStore().location()
-                            + " lacks the extended key usage " + name + ", so the other side is likely to reject it;"
-                            + " issue a certificate with " + name);
+                    Problem.REJECTED_BY_PEERS,
+                    "a server with the trust store " + rejecting.trustStore().location()
+                            + " would reject the certificate"
+                            + " in " + rejected.keyStore().location() + " (" + e.getMessage()
+                            + "); add its CA to the trust"
+                            + " stores of all servers, and its intermediate certificates to the key store");
         }
     }
 
-    private @Nullable String peerHandshakeFailure() {
+    /** Returns whether a handshake succeeds if only the accepting side presents a certificate. */
+    private boolean isAcceptedBy(TlsMaterial connecting) {
+        SSLEngine server = material.server().newEngine(UnpooledByteBufAllocator.DEFAULT);
+        server.setNeedClientAuth(false);
         try {
-            MemoryHandshake.run(
-                    material.client().newEngine(UnpooledByteBufAllocator.DEFAULT),
-                    material.server().newEngine(UnpooledByteBufAllocator.DEFAULT));
-            return null;
+            MemoryHandshake.run(connecting.client().newEngine(UnpooledByteBufAllocator.DEFAULT), server);
+            return true;
         } catch (SSLException e) {
-            return "a server with the trust store " + config.trustStore().location() + " would reject the certificate"
-                    + " in " + config.keyStore().location() + " (" + e.getMessage() + "); add its CA to the trust"
-                    + " stores of all servers, and its intermediate certificates to the key store";
+            return false;
         }
     }
 

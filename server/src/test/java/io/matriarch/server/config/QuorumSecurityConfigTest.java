@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.Security;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What zoo.cfg says about TLS and SASL between servers (SURFACE-8.4 and SURFACE-9): nothing of it is ever ignored. */
 class QuorumSecurityConfigTest {
@@ -30,6 +33,7 @@ class QuorumSecurityConfigTest {
     Path dir;
 
     private final Map<String, AppConfigurationEntry> sections = new HashMap<>();
+    private final Map<String, String> properties = new HashMap<>();
 
     @BeforeEach
     void installJaas() {
@@ -117,6 +121,48 @@ class QuorumSecurityConfigTest {
         assertRefused(on + "ssl.quorum.crl=yes\n", "ssl.quorum.crl=yes: must be true or false");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "true, false, '', CRL",
+        "true, true, '', OCSP",
+        "false, true, '', UNCHECKED",
+        "false, true, crl=true, OCSP",
+        "true, true, crl=false, UNCHECKED",
+        "true, true, ocsp=false, CRL",
+        "false, false, ocsp=true, OCSP"
+    })
+    void revocationDefaultsToThePropertiesOfTheJvm(
+            String checkRevocation, String ocspEnable, String setting, QuorumTls.Revocation expected)
+            throws IOException {
+        properties.put("com.sun.net.ssl.checkRevocation", checkRevocation);
+        String before = Security.getProperty("ocsp.enable");
+        Security.setProperty("ocsp.enable", ocspEnable);
+        try {
+            assertThat(revocation("sslQuorum=true\n" + stores() + (setting.isEmpty() ? "" : "ssl.quorum." + setting)))
+                    .isEqualTo(expected);
+        } finally {
+            Security.setProperty("ocsp.enable", before == null ? "false" : before);
+        }
+    }
+
+    /** ZooKeeper 3.9.7 speaks only TLSv1.2 in this mode. Up to 3.9.5, the mode also disabled host name verification (CVE-2026-59969). */
+    @Test
+    void fipsModeKeepsTls12AndHostNameVerification() throws IOException {
+        QuorumTls tls =
+                read("fips-mode=true\nsslQuorum=true\n" + stores()).quorumTls().orElseThrow();
+        assertThat(tls.protocols()).contains("TLSv1.2");
+        assertThat(tls.verifiesServers()).isTrue();
+        assertThat(tls.verifiesClients()).isTrue();
+    }
+
+    @Test
+    void separateStoreNeverFallsBackByMistake() throws IOException {
+        String on = "sslQuorum=true\n" + stores();
+        assertRefused(on + "ssl.quorum.server.trustStore.location=/x\n", "cannot be read: /x");
+        assertRefused(on + "ssl.quorum.client.keyStore.location=/x\n", "cannot be read: /x");
+        assertRefused(on + "ssl.quorum.server.truststore.location=/x\n", "ssl.quorum.server.trustStore.location");
+    }
+
     private QuorumTls.Revocation revocation(String text) throws IOException {
         return read(text).quorumTls().orElseThrow().revocation();
     }
@@ -125,8 +171,6 @@ class QuorumSecurityConfigTest {
     void whatWeDoNotHaveIsRefused() throws IOException {
         String on = "sslQuorum=true\n" + stores();
         assertRefused(on + "ssl.quorum.context.supplier.class=x.Y\n", "is not supported; remove this key");
-        assertRefused(on + "ssl.quorum.server.trustStore.location=/x\n", "ssl.quorum.trustStore.location for both");
-        assertRefused(on + "ssl.quorum.client.keyStore.location=/x\n", "ssl.quorum.keyStore.location for both");
         assertRefused(on + "ssl.quorum.keyStore.type=DKS\n", "must be JKS, PKCS12 or PEM; others are not supported");
         assertRefused(on + "ssl.quorum.keyStore.type=BCFKS\n", "convert the store with keytool -importkeystore");
         assertRefused(on + "ssl.quorum.clientAuth=maybe\n", "must be need, want or none");
@@ -271,6 +315,6 @@ class QuorumSecurityConfigTest {
         Files.writeString(dir.resolve("myid"), "1");
         Path file = dir.resolve("zoo.cfg");
         Files.writeString(file, STANDALONE.formatted(dir) + members + text);
-        return new ConfigReader(file, key -> null).read();
+        return new ConfigReader(file, properties::get).read();
     }
 }

@@ -4,7 +4,7 @@ import io.matriarch.server.admin.AdminPort;
 import io.matriarch.server.admin.AskedServer;
 import io.matriarch.server.config.AdminSettings;
 import io.matriarch.server.config.MemberConfig;
-import io.matriarch.server.config.MetricsSettings;
+import io.matriarch.server.config.MetricsPort;
 import io.matriarch.server.config.QuorumTls;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.http.HttpAnswer;
@@ -23,6 +23,7 @@ import io.matriarch.server.tls.TlsContext;
 import io.matriarch.wire.election.HostPort;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -54,8 +55,10 @@ public final class HttpPorts {
         this.adminPort = http == null || !config.admin().isEnabled()
                 ? CompletableFuture.completedFuture(-1)
                 : openAdminPort(http, keys.admin(), callers);
-        if (http != null && config.metrics().isPrometheus()) {
-            openMetricsPort(http, config.metrics());
+        if (http != null) {
+            for (MetricsPort port : config.metricsPorts()) {
+                openMetricsPort(http, port, keys);
+            }
         }
     }
 
@@ -90,20 +93,26 @@ public final class HttpPorts {
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // the handler logs the result
-    private void openMetricsPort(HttpServer opening, MetricsSettings settings) {
-        HttpPort port = new HttpPort("metrics port", settings.host(), settings.port());
+    private void openMetricsPort(HttpServer opening, MetricsPort settings, TlsKeys keys) {
+        boolean isTls = settings.tls() != null;
+        Gate gate = isTls ? new OperatorTls(Objects.requireNonNull(keys.metrics()), () -> {}) : Gate.OPEN;
+        HostPort address = settings.address();
+        HttpPort port =
+                new HttpPort("metrics port", address.host(), address.port(), HttpPort.DEFAULT_IDLE_MILLIS, gate);
         opening.listen(port, this::serveMetrics).handle((bound, failure) -> {
             if (failure == null) {
                 LOG.info(
-                        "server {} serves Prometheus metrics at http://{}/metrics",
+                        "server {} serves Prometheus metrics at {}://{}/metrics",
                         config.self(),
-                        new HostPort(settings.host(), bound.getPort()));
+                        isTls ? "https" : "http",
+                        new HostPort(address.host(), bound.getPort()));
             } else {
                 LOG.warn(
-                        "server {} {}; clients are not affected. Set a different metricsProvider.httpPort for"
+                        "server {} {}; clients are not affected. Set a different metricsProvider.{} for"
                                 + " each server on this host",
                         config.self(),
-                        failure.getMessage());
+                        failure.getMessage(),
+                        isTls ? "httpsPort" : "httpPort");
             }
             return bound;
         });

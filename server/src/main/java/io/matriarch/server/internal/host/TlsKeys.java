@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,12 +18,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param servers for connections between servers, or null if they use plaintext
  * @param clients for client connections, or null if they all use plaintext
+ * @param metrics for the Prometheus port, or null if no such port uses TLS
  * @param admin for the admin port, or null if it uses plaintext or its stores are invalid
  * @param adminFailure why the stores of the admin port are invalid, or null; this closes only that port
  */
 public record TlsKeys(
         @Nullable TlsContext servers,
         @Nullable TlsContext clients,
+        @Nullable TlsContext metrics,
         @Nullable TlsContext admin,
         @Nullable String adminFailure) {
     /**
@@ -34,31 +37,40 @@ public record TlsKeys(
     record Port(String label, String name, TlsContext context) {}
 
     /**
-     * Loads and tests the configured key stores and trust stores. Keys that fail the test stop only a server that could not serve any
-     * client. Otherwise {@link TlsMonitor} reports them, and a reload can correct them.
+     * Loads and tests the configured key stores and trust stores. Keys that fail the test stop the server only if their port has no
+     * plaintext alternative and is not the admin port. Otherwise {@link TlsMonitor} reports them, and a reload can correct them.
      *
      * @throws StartupException if a file cannot be loaded, or a port that has no plaintext alternative cannot work
      */
     public static TlsKeys read(ServerConfig config) {
         TlsContext servers;
         TlsContext clients;
+        TlsContext metrics;
         try {
             servers = config.quorumTls()
                     .filter(tls -> !config.isStandalone())
-                    .map(tls -> load(tls, true, config.members().size() > 1 && !tls.isUnified()))
+                    .map(tls -> load(
+                            tls,
+                            config.outgoingQuorumTls().orElseThrow(),
+                            config.members().size() > 1 && !tls.isUnified()))
                     .orElse(null);
             clients = config.clientTls()
                     .map(ClientTlsSettings::keys)
-                    .map(tls -> load(tls, false, !hasPlaintextClientPort(config)))
+                    .map(tls -> load(tls, null, !hasPlaintextClientPort(config)))
+                    .orElse(null);
+            metrics = config.metricsPorts().stream()
+                    .flatMap(port -> Stream.ofNullable(port.tls()))
+                    .findFirst()
+                    .map(tls -> load(tls, null, !tls.isUnified()))
                     .orElse(null);
         } catch (TlsException e) {
             throw new StartupException(String.valueOf(e.getMessage()), StopReason.EXIT_INVALID, e);
         }
         QuorumTls https = config.admin().isEnabled() ? config.admin().tls() : null;
         try {
-            return new TlsKeys(servers, clients, https == null ? null : TlsContext.load(https, false), null);
+            return new TlsKeys(servers, clients, metrics, https == null ? null : TlsContext.load(https, false), null);
         } catch (TlsException e) {
-            return new TlsKeys(servers, clients, null, "the admin port stays closed: " + e.getMessage());
+            return new TlsKeys(servers, clients, metrics, null, "the admin port stays closed: " + e.getMessage());
         }
     }
 
@@ -67,8 +79,8 @@ public record TlsKeys(
                 || config.ownEntry().map(MemberConfig::client).isPresent();
     }
 
-    private static TlsContext load(QuorumTls tls, boolean connectsToPeers, boolean isEssential) {
-        TlsContext context = TlsContext.load(tls, connectsToPeers);
+    private static TlsContext load(QuorumTls tls, @Nullable QuorumTls outgoing, boolean isEssential) {
+        TlsContext context = TlsContext.of(tls, outgoing);
         if (isEssential && context.failure().isPresent()) {
             throw new StartupException(
                     tls.use() + " cannot work: " + context.failure().get(), StopReason.EXIT_INVALID);
@@ -87,6 +99,9 @@ public record TlsKeys(
         }
         if (admin != null) {
             ports.add(new Port("admin", "TLS on the admin port", admin));
+        }
+        if (metrics != null) {
+            ports.add(new Port("metrics", QuorumTls.Use.METRICS.toString(), metrics));
         }
         return ports;
     }

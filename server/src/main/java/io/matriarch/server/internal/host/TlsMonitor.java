@@ -66,12 +66,12 @@ public final class TlsMonitor {
         gauge(
                 host.metrics().registry(),
                 "matriarch_certificate_expiry_timestamp_seconds",
-                "when the first certificate that the client, quorum or admin port uses expires, in Unix time",
+                "when the first certificate that the client, quorum, admin or metrics port uses expires, in Unix time",
                 context -> context.expiry().getEpochSecond());
         gauge(
                 host.metrics().registry(),
                 "matriarch_tls_failing",
-                "1 if the keys of the client, quorum or admin port are unusable or their last reload failed",
+                "1 if the keys of the client, quorum, admin or metrics port are unusable or their last reload failed",
                 context -> context.failure().or(context::reloadFailure).isPresent() ? 1 : 0);
         ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
                 new DefaultThreadFactory("matriarch-" + self + "-certificates", true));
