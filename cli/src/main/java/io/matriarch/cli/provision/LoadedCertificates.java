@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Compares the certificates that servers and their clients use with those in the directory. */
@@ -30,7 +31,7 @@ final class LoadedCertificates {
         this.network = network;
     }
 
-    /** Returns null if every port of {@code server} uses exactly the current files, or else the reason. */
+    /** Returns null if the client, quorum and admin ports of {@code server} use exactly the current files, or else the reason. */
     @Nullable
     String whyOutdated(Server server) {
         try {
@@ -41,7 +42,10 @@ final class LoadedCertificates {
             String own = issued.of(server).sha256();
             Set<String> servers = fingerprints(issued.serverAuthorities());
             Set<String> clients = fingerprints(issued.clientAuthorities());
-            boolean isCurrent = ports.findValuesAsText("own").stream().allMatch(own::equals)
+            boolean isCurrent = Stream.of("client", "quorum", "admin")
+                            .filter(ports::has)
+                            .allMatch(port ->
+                                    ports.path(port).path("own").asText().equals(own))
                     && trusted(ports.path("client")).equals(clients)
                     && trusted(ports.path("quorum")).equals(servers);
             return isCurrent ? null : server.host() + " has not loaded the current files";
