@@ -104,6 +104,8 @@
     <zookeeper.version>3.9.7</zookeeper.version>
     <!-- The server that benchmarks and differential tests compare with. -Pmatrix tests the other releases. -->
     <zookeeper.reference.version>3.9.5</zookeeper.reference.version>
+    <!-- The newest release in tooling/harness/zookeeper/matrix.properties. The server's tests read its jar. -->
+    <zookeeper.newest.version>3.10.0</zookeeper.newest.version>
     <snappy.version>1.1.10.13</snappy.version>
     <dropwizard.version>4.2.40</dropwizard.version>
     <kerby.version>2.1.2</kerby.version>

@@ -8,41 +8,61 @@ import org.jspecify.annotations.Nullable;
 
 /** The ZooKeeper keys that have no effect in Matriarch, each with a description of what Matriarch does instead (SURFACE-1). */
 final class IgnoredZooKeeperKeys {
-    /** Each line lists keys and then their explanation. A key that ends in {@code *} is a prefix. */
+    /**
+     * Each line lists keys and then their explanation. A key that ends in {@code *} is a prefix, which covers the keys of other releases.
+     * The keys of the newest release need their full names, so that a prefix cannot hide a new protective setting.
+     */
     private static final String TABLE = """
-            client.secure sasl.client sasl.client.* sasl.clientconfig clientCnxnSocket disableAutoWatchReset request.timeout server.principal server.realm = it is a client setting
+            client.secure sasl.client sasl.client.* sasl.client.allowReverseDnsLookup sasl.client.canonicalize.hostname \
+            sasl.client.username shuffleDnsResponse hostProvider.dnsSrvRefreshIntervalSeconds sasl.clientconfig clientCnxnSocket \
+            disableAutoWatchReset request.timeout server.principal server.realm = it is a client setting
             flushDelay maxWriteQueuePollTime maxBatchSize = pending writes are batched and fsynced as soon as the disk is idle
             serializeLastProcessedZxid.enabled = snapshots always include their last zxid
             forceSnapshotSync = a learner receives a snapshot only if it cannot be synchronized from the log
             ssl.sslProvider = Matriarch always uses the JVM's TLS provider
-            multiRead.maxOps multiRead.maxResponseBytes = a multiRead is limited by its request size and by a reply of at most 64 MiB
             serverCnxnFactory = one connection implementation serves both TLS and plaintext clients
-            netty.* nio.* commitProcessor.* intBufferStartingSizeBytes = Matriarch sizes its threads and buffers automatically
-            quorum.cnxn.* learner.* leader.closeSocketAsync = connections between servers do not use dedicated threads
+            netty.server.earlyDropSecureConnectionHandshakes = concurrent TLS handshakes are always limited
+            leader.nodelay follower.nodelay = connections between servers always use TCP_NODELAY
+            netty.* netty.advancedFlowControl.enabled nio.* nio.directBufferBytes nio.numSelectorThreads nio.numWorkerThreads \
+            nio.shutdownTimeout commitProcessor.* commitProcessor.maxCommitBatchSize commitProcessor.maxReadBatchSize \
+            commitProcessor.numWorkerThreads commitProcessor.shutdownTimeout intBufferStartingSizeBytes = Matriarch sizes its threads \
+            and buffers automatically
+            quorum.cnxn.* quorum.cnxn.threads.size learner.* learner.asyncSending learner.closeSocketAsync leader.closeSocketAsync = \
+            connections between servers do not use dedicated threads
             leaderServes = a leader serves clients like any other server
             request_throttle_stall_time = a throttled write continues as soon as there is capacity
             request_stale_connection_check = a queued request is always dropped if its connection closes
-            request_throttle* = Matriarch has no such throttling setting
+            request_throttle* request_throttler.shutdownTimeout = Matriarch has no such throttling setting
             maxResponseCacheSize maxGetChildrenResponseCacheSize = Matriarch has no response cache
             clientTcpKeepAlive tcpKeepAlive = Matriarch detects dead connections with its own timeouts
             enableEagerACLCheck = the leader checks the ACLs of writes, with the same result
             jute.maxbuffer.extrasize = the transaction size limit is always twice the request size limit
             closeSessionTxn.enabled = a closeSession transaction always lists the session's ephemeral znodes
             emulate353TTLNodes = the TTL format of ZooKeeper 3.5.3 is not supported
-            watchManagerName maxInProcessingDeadWatchers bitHashCacheSize watcherClean* = Matriarch has only one watch manager
+            watchManagerName maxInProcessingDeadWatchers bitHashCacheSize watcherClean* watcherCleanIntervalInSeconds \
+            watcherCleanThreadsNum watcherCleanThreshold = Matriarch has only one watch manager
             connectToLearnerMasterLimit = initLimit is also the connection timeout
             leaderConnectDelayDuringRetryMs = a learner reconnects to the leader immediately, then with backoff
-            leader.ackLoggingFrequency messageTracker.* pathStats.* = Matriarch does not collect this data; use -Dmatriarch.log.level=DEBUG for more detail
-            multiAddress.* = every address of a server is tried
+            leader.ackLoggingFrequency messageTracker.* messageTracker.BufferSize messageTracker.Enabled pathStats.* pathStats.delay \
+            pathStats.enabled pathStats.initialDelay pathStats.maxDepth pathStats.sampleRate pathStats.slotCapacity \
+            pathStats.slotDuration pathStats.topPathMax = Matriarch does not collect this data; use -Dmatriarch.log.level=DEBUG for more \
+            detail
+            multiAddress.* multiAddress.reachabilityCheckEnabled multiAddress.reachabilityCheckTimeoutMs = every address of a server is \
+            tried
             metricsProvider.* = metrics are collected without dedicated threads or queues
-            jvm.* = Matriarch always logs pauses of a second or more
-            fastleader.* = Matriarch uses its own intervals for resending votes
+            jvm.* jvm.pause.monitor jvm.pause.info-threshold.ms jvm.pause.sleep.time.ms jvm.pause.warn-threshold.ms = Matriarch always \
+            logs pauses of a second or more
+            fastleader.* fastleader.maxNotificationInterval fastleader.minNotificationInterval = Matriarch uses its own intervals for \
+            resending votes
             admin.httpVersion = the admin port always uses HTTP/1.1
-            jmx.* = log levels are not exposed through JMX
-            kerberos.* kinit requireKerberosConfig = Matriarch uses the keytab from the JAAS file directly and needs no ticket renewal for clients
+            jmx.* jmx.log4j.disable jmx.log4j.mbean = log levels are not exposed through JMX
+            kerberos.* kerberos.minReLoginTimeMs kerberos.shutdownTimeoutMs kinit requireKerberosConfig = Matriarch uses the keytab from \
+            the JAAS file directly and needs no ticket renewal for clients
+            kerberos.canonicalizeHostNames = principals contain the host names as the server lines give them
             quorum.auth.* = SASL between servers does not support this setting
-            leader.* observer.* observerMaster.* = Matriarch has no such leader or observer setting
-            follower.* forward_learner_requests_to_commit_processor_disabled test.* testingonly.* = it is used only by ZooKeeper's tests
+            leader.* leader.maxTimeToWaitForEpoch observer.* observerMaster.* = Matriarch has no such leader or observer setting
+            follower.* follower.skipLearnerRequestToNextProcessor forward_learner_requests_to_commit_processor_disabled test.* \
+            test.allowDiscontinuousProposals testingonly.* testingonly.initialZxid = it is used only by ZooKeeper's tests
             traceFile requestTraceFile = requests are not traced to a file
             controllerPort configuration version = it is internal to ZooKeeper
             """;
@@ -63,7 +83,16 @@ final class IgnoredZooKeeperKeys {
     private static final Set<String> OBSOLETE = Set.of("requireClientAuthScheme", "jaasLoginRenew");
 
     private static final Set<String> FOR_CLIENTS_TOO = Set.of(
-            "client", "disableAutoWatchReset", "kerberos.", "kinit", "request.timeout", "sasl.", "server.", "ssl.");
+            "client",
+            "disableAutoWatchReset",
+            "hostProvider.",
+            "shuffleDnsResponse",
+            "kerberos.",
+            "kinit",
+            "request.timeout",
+            "sasl.",
+            "server.",
+            "ssl.");
 
     private static final Map<String, String> EXACT = new LinkedHashMap<>();
     private static final Map<String, String> BY_PREFIX = new LinkedHashMap<>();

@@ -168,8 +168,9 @@ class NearMissesTest {
     }
 
     @Test
-    void noValidKeyIsMistakenForAProtectiveOne() {
-        List<String> keys = new ArrayList<>(List.of((IgnoredZooKeeperKeysTest.KEYS + OTHER_KEYS).split("\\s+")));
+    void noValidKeyIsMistakenForAProtectiveOne() throws IOException {
+        List<String> keys = new ArrayList<>(List.of(OTHER_KEYS.split("\\s+")));
+        keys.addAll(IgnoredZooKeeperKeysTest.zooKeeperKeys());
         keys.addAll(ConfigKeys.supported());
         for (String key : keys) {
             String option = key.startsWith(Settings.PREFIX) ? key : Settings.PREFIX + key;
