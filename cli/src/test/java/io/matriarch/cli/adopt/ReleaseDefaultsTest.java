@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.matriarch.cli.ensemble.QuorumStores;
 import io.matriarch.harness.process.ProcessCommand;
+import io.matriarch.harness.tls.TestIdentity;
 import io.matriarch.junit.VerifyTier;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -69,6 +70,28 @@ class ReleaseDefaultsTest {
         }
         assertThat(report.path("check").path("ports").toString().contains(":8080"))
                 .isEqualTo(!isFrom310);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3.9.5, true, 0", "3.9.7, true, 1", "3.9.7, false, 0", "3.10.0, true, 1", "3.10.0, false, 1"})
+    void reverseDnsStaysOffWhereTheReleaseUsesNone(String release, boolean isFips, int settings) throws Exception {
+        TestIdentity ca = TestIdentity.root("ca");
+        write("data/myid", "1");
+        write(
+                "zk/conf/zoo.cfg",
+                String.join(
+                        "\n",
+                        Files.readString(zooCfg),
+                        isFips ? "" : "fips-mode=false",
+                        "initLimit=10\nsyncLimit=5\nstandaloneEnabled=false\nserver.1=127.0.0.1:2888:3888\nsslQuorum=true",
+                        "ssl.quorum.keyStore.location="
+                                + write("key.pem", ca.issue("zk", 10).pem()),
+                        "ssl.quorum.trustStore.location=" + write("ca.pem", ca.certificatePem())));
+        install(release);
+
+        assertThat(adopt("zk").path("differences"))
+                .filteredOn(line -> line.toString().contains("allowReverseDnsLookup=false"))
+                .hasSize(settings);
     }
 
     @ParameterizedTest
