@@ -56,10 +56,15 @@ public record ClientAccess(ZKClientConfig settings, List<Credentials> credential
         return TlsSocket.isWanted(settings);
     }
 
+    /** Returns whether the settings name a client certificate. */
+    public boolean hasKeyStore() {
+        return ClientConfigView.of(settings).configured("zookeeper.ssl.keyStore.location") != null;
+    }
+
     /** Returns the TLS context for an admin port. Without a key store or trust store in the settings, it is the JVM's default. */
     public SSLContext httpsContext() throws IOException {
         try (ClientX509Util stores = new ClientX509Util()) {
-            boolean hasStores = settings.getProperty(stores.getSslKeystoreLocationProperty()) != null
+            boolean hasStores = hasKeyStore()
                     || settings.getProperty(stores.getSslTruststoreLocationProperty()) != null
                     || settings.getProperty(stores.getSslContextSupplierClassProperty()) != null;
             return hasStores ? ClientKeyStores.context(settings) : SSLContext.getDefault();

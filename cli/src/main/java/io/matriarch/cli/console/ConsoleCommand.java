@@ -120,9 +120,7 @@ public final class ConsoleCommand implements Callable<Integer> {
         Network network = servers.network(null);
         ClientAccess access = network.access();
         BufferLimit.applyToProcess(access.settings());
-        if (password == null
-                && (!access.isAnonymous()
-                        || access.settings().getProperty("zookeeper.ssl.keyStore.location") != null)) {
+        if (password == null && (!access.isAnonymous() || access.hasKeyStore())) {
             password = guardIdentity();
         }
         if (mayWrite && userConfiguration == null && access.isSecure()) {

@@ -38,7 +38,8 @@ public final class LocalStatus {
 
     private static void queryOverTls(Address server) throws IOException {
         List<String> tlsOptions = System.getProperties().stringPropertyNames().stream()
-                .filter(key -> key.matches("(zookeeper|javax\\.net)\\.ssl\\.(keyStore|trustStore|context).*"))
+                .filter(key -> key.matches(
+                        "(zookeeper|javax\\.net)\\.ssl\\.(keyStore|client\\.keyStore|trustStore|context).*"))
                 .toList();
         if (!tlsOptions.isEmpty() && query(server, null)) {
             return;

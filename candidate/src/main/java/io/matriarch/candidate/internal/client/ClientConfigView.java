@@ -2,6 +2,7 @@ package io.matriarch.candidate.internal.client;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.jspecify.annotations.Nullable;
 
@@ -38,9 +39,24 @@ public final class ClientConfigView extends ZKClientConfig {
 
     /** Returns a property without the defaults that this view adds. */
     public @Nullable String configured(String key) {
-        String value = overrides.containsKey(key) ? overrides.get(key) : base.getProperty(key);
+        String value = overrides.containsKey(key) ? overrides.get(key) : inBase(key);
         // Settings that were derived from another view must not use that view's stores.
         return ClientKeyStores.class.getName().equals(value) ? null : value;
+    }
+
+    /** Compat: ZooKeeper 3.10 prefers a separate key store for clients. Older clients do not know its keys or its system properties. */
+    private @Nullable String inBase(String key) {
+        if (key.startsWith(ClientKeyStores.KEYS)
+                && !Objects.toString(separate("location"), "").isEmpty()) {
+            return separate(key.substring(ClientKeyStores.KEYS.length()));
+        }
+        return base.getProperty(key);
+    }
+
+    private @Nullable String separate(String part) {
+        String key = "zookeeper.ssl.client.keyStore." + part;
+        String value = overrides.containsKey(key) ? overrides.get(key) : base.getProperty(key);
+        return value != null || overrides.containsKey(key) ? value : System.getProperty(key);
     }
 
     @Override

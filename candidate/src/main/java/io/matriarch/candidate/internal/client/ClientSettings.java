@@ -158,7 +158,8 @@ public final class ClientSettings {
         return List.of(
                 chooser == null ? Set.copyOf(addresses) : List.of(connectString, chooser.getClass()),
                 TLS_KEYS.stream()
-                        .map(key -> Objects.toString(effective.getProperty(key), ""))
+                        .map(key ->
+                                Objects.toString(ClientConfigView.of(effective).configured(key), ""))
                         .toList());
     }
 

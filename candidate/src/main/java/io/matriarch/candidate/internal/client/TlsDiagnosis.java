@@ -134,7 +134,7 @@ public final class TlsDiagnosis {
     }
 
     private static String refusal(ZKClientConfig settings) {
-        String store = settings.getProperty("zookeeper.ssl.keyStore.location", "");
+        String store = ClientConfigView.of(settings).getProperty("zookeeper.ssl.keyStore.location", "");
         return store.isEmpty()
                 ? REFUSED + ": it requires a client certificate; set zookeeper.ssl.keyStore.location"
                 : REFUSED + ": it does not trust the certificate in " + store

@@ -90,6 +90,14 @@ class ClientKeyStoresTest {
     }
 
     @Test
+    void keyStoreForClients_takesPrecedence() throws Exception {
+        use("client.keyStore", "separate.pem", ca.issue("separate", 10).pem());
+
+        assertThat(handshake("dns:localhost", ClientConfigView.forClient(settings)))
+                .contains("CN=separate");
+    }
+
+    @Test
     void separateFilesWithPkcs1Key_areReadAgainForEachConnection() throws Exception {
         TestIdentity rsa = ca.issue("first", TestIdentity.newKeys("RSA"), -1, 10);
         byte[] pkcs1 =
