@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * Recognizes a protocol from the first bytes of a connection. No prefix of a valid ZooKeeper or TLS message is taken for another
+ * Recognizes a protocol from the first bytes of a connection. No prefix of a valid ZooKeeper or TLS message is treated as another
  * protocol, so a caller may ask again as more bytes arrive.
  */
 @Internal
