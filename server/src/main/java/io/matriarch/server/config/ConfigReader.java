@@ -223,6 +223,7 @@ final class ConfigReader {
         ZnodeConfig znodes = ZnodeKeys.znodes(settings);
         builder.memory(ZnodeKeys.memory(settings));
         ZnodeKeys.checkServerId(settings, self);
+        ZnodeKeys.checkMultiRead(settings);
         int first = settings.problems().size();
         ClientSasl sasl = ClientSaslKeys.sasl(settings);
         AuthProviders providers = new AuthProviders(settings, hasClientTls);

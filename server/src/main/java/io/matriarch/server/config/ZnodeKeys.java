@@ -120,6 +120,13 @@ public final class ZnodeKeys {
         return MemoryBudget.of(Runtime.getRuntime().maxMemory(), settings.get(TREE_HEAP_PERCENT));
     }
 
+    /** Deviation: ZooKeeper ignores an invalid value. Here that would leave no limit on the operations. */
+    static void checkMultiRead(Settings settings) {
+        int first = settings.problems().size();
+        settings.parse(MULTI_READ_OPS, MULTI_READ_BYTES);
+        settings.attribute(Restriction.IGNORED_SECURITY, first);
+    }
+
     static void checkServerId(Settings settings, ServerId self) {
         if (settings.parsed(TTL_ZNODES) && self.value() > MAX_SID_WITH_TTL) {
             settings.add(TTL_ZNODES, "server ids must be at most " + MAX_SID_WITH_TTL + " when TTL znodes are enabled");
