@@ -1,5 +1,7 @@
 package io.matriarch.cli.adopt;
 
+import java.util.stream.Stream;
+import java.io.File;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.FourLetterWord;
@@ -33,6 +35,7 @@ final class LiveComparison {
 
     /** Linux rounds the boot time, from which a process's start time is derived. */
     private static final int START_TOLERANCE_SECONDS = 2;
+    private static final int REWRITE_MILLIS = 2000;
 
     /** The fields of the admin command "configuration", and their names in the response to conf. */
     private static final Map<String, String> ADMIN_FIELDS = Map.of(
@@ -234,10 +237,22 @@ final class LiveComparison {
     /** ZooKeeper reports only some settings. */
     private void checkAge(RunningServer running, Path zooCfg) {
         Instant changed = Instant.ofEpochMilli(zooCfg.toFile().lastModified());
+        if (isRewrittenByServer(zooCfg)) {
+            return;
+        }
         ProcessHandle.of(running.pid())
                 .flatMap(process -> process.info().startInstant())
                 .filter(started -> changed.isAfter(started.plusSeconds(START_TOLERANCE_SECONDS)))
                 .ifPresent(started -> differences.add(
                         zooCfg + " was changed after ZooKeeper started, and Matriarch will apply the changes"));
+    }
+
+    /** With reconfigEnabled, ZooKeeper rewrites zoo.cfg right after it has written a dynamic configuration file. */
+    static boolean isRewrittenByServer(Path zooCfg) {
+        File file = zooCfg.toAbsolutePath().toFile();
+        File[] dynamic = file.getParentFile().listFiles((directory, name) -> name.startsWith(file.getName() + ".dynamic."));
+        return dynamic != null
+                && Stream.of(dynamic)
+                        .anyMatch(each -> Math.abs(file.lastModified() - each.lastModified()) <= REWRITE_MILLIS);
     }
 }
