@@ -1,5 +1,6 @@
 package io.matriarch.admin.discovery;
 
+import io.matriarch.server.metrics.ChildListMonitor;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -244,6 +245,12 @@ final class ServerQuery {
         Map<String, String> srvrFields = lines(FourLetterWord.send(network, address, "srvr"), ": ");
         Map<String, String> more = queryFields(address, "mntr", "\t");
         Map<String, String> conf = sid == null ? queryFields(address, "conf", "=") : Map.of();
+        if (details.warnings.isEmpty()) {
+            // The whitelist of a migrated server often lacks peer.
+            details.warnings.addAll(ChildListMonitor.warningsFor(
+                    orZero(number(more.get("zk_matriarch_child_list_max_bytes"))),
+                    orZero(number(more.get("zk_matriarch_child_list_limit_bytes")))));
+        }
         String mode = srvrFields.getOrDefault("Mode", "");
         boolean isStandalone = mode.equals("standalone");
         PeerState role = MODES.get(mode);

@@ -1,5 +1,7 @@
 package io.matriarch.cli.ensemble;
 
+import static org.awaitility.Awaitility.await;
+import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -95,6 +97,37 @@ class FullTreeTest {
             assertThat(status(ensemble)).contains("tree was full: 1");
             assertThat(FourLetterWord.send(network, address, "peer")).doesNotContain("/secret");
             assertThat(overview(network, address).path("warnings").toString()).doesNotContain("tree");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1, 'peer',      false, true",
+        "3, 'peer',      true,  false",
+        "1, 'peer,busy', true,  true",
+        "3, 'mntr',      false, false"
+    })
+    void aLargeListIsReported_andNamedOnlyIfTheCallerMayKnowIt(int size, String words, boolean isPrivate, boolean isNamed)
+            throws Exception {
+        try (TestEnsemble ensemble = TestEnsemble.start(size, config -> config.fourLetterWords(List.of(words.split(","))))) {
+            ZooKeeper client = new ZooKeeper(ensemble.leader().connectString(), 30_000, event -> {});
+            try {
+                create(client, "/app", 0);
+                create(client, "/app/queue", 0);
+                create(client, "/app/queue/" + "n".repeat(600_000), 0);
+                if (isPrivate) {
+                    client.addAuthInfo("digest", new byte[] {'a', ':', 'b'});
+                    client.setACL("/app", ZooDefs.Ids.CREATOR_ALL_ACL, -1);
+                }
+            } finally {
+                client.close();
+            }
+
+            await().untilAsserted(() -> {
+                String text = status(ensemble).replaceAll("\\s+", " ");
+                assertThat(text).contains("50% of jute.maxbuffer");
+                assertThat(text.contains("/app/queue")).as(text).isEqualTo(isNamed);
+            });
         }
     }
 

@@ -1,5 +1,7 @@
 package io.matriarch.server.admin;
 
+import java.net.InetAddress;
+import java.util.function.Predicate;
 import io.matriarch.core.database.MemoryBudget;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.server.config.AdminSettings;
@@ -201,6 +203,16 @@ public final class AdminPort implements HttpHandler {
 
     private static CompletableFuture<HttpAnswer> done(HttpAnswer answer) {
         return CompletableFuture.completedFuture(answer);
+    }
+
+    /** Returns a filter for the paths that a caller could discover as a client, or with the four-letter word {@code busy}. */
+    @Internal
+    public static Predicate<String> visiblePaths(
+            ServerConfig config, DataTree tree, InetAddress address, List<Id> identities) {
+        return new AdminCaller(config, address.getHostAddress(), address.isLoopbackAddress())
+                .withAddress()
+                .with(identities)
+                .visiblePaths(tree, "busy");
     }
 
     /** Returns why a local caller without credentials may not run a command that ZooKeeper would run, or null if it may run all. */

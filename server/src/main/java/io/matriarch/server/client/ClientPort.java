@@ -562,6 +562,11 @@ public final class ClientPort {
             }
 
             @Override
+            public List<Id> identities() {
+                return link == null ? List.of() : ClientPort.this.identities(link.conduit);
+            }
+
+            @Override
             public void respondEncoded(Bytes text) {
                 response.accept(text);
             }

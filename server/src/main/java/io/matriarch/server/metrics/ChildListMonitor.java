@@ -1,5 +1,6 @@
 package io.matriarch.server.metrics;
 
+import java.util.function.Predicate;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.Znode;
 import io.matriarch.server.internal.Internal;
@@ -19,21 +20,36 @@ public final class ChildListMonitor {
     private ChildListMonitor() {}
 
     /** Returns the size of the largest list in a response. Lists below 32 KB may count as 0. */
-    public static long maxBytes(DataTree tree) {
+    static long maxBytes(DataTree tree) {
         return tree.largeParents().mapToLong(tree::childNamesBytes).max().orElse(0);
     }
 
-    /** Returns the warnings about the largest lists of {@code tree}. */
-    public static List<String> warningsFor(DataTree tree, int limitBytes) {
+    /** Returns the warnings about the largest lists of {@code tree}, with the paths that {@code mayName} accepts. */
+    static List<String> warningsFor(DataTree tree, int limitBytes, Predicate<String> mayName) {
         return tree.largeParents()
-                .filter(parent -> 100 * tree.childNamesBytes(parent) >= (long) WARN_FROM_PERCENT * limitBytes)
+                .filter(parent -> needsWarning(tree.childNamesBytes(parent), limitBytes))
                 .sorted(Comparator.<Znode>comparingLong(tree::childNamesBytes).reversed())
                 .limit(MAX_WARNINGS)
-                .map(parent -> describe(parent.path(), 100 * tree.childNamesBytes(parent) / limitBytes, limitBytes))
+                .map(parent -> describe(
+                        mayName.test(parent.path()) ? parent.path() : TreeMonitor.UNNAMED,
+                        tree.childNamesBytes(parent),
+                        limitBytes))
                 .toList();
     }
 
-    private static String describe(String path, long percent, int limitBytes) {
+    /** Returns the warning that follows from a server's metrics, which name no znode; none if the list is small enough. */
+    public static List<String> warningsFor(long maxBytes, long limitBytes) {
+        return needsWarning(maxBytes, limitBytes)
+                ? List.of(describe(TreeMonitor.UNNAMED, maxBytes, limitBytes))
+                : List.of();
+    }
+
+    private static boolean needsWarning(long bytes, long limitBytes) {
+        return limitBytes > 0 && 100 * bytes >= WARN_FROM_PERCENT * limitBytes;
+    }
+
+    private static String describe(String path, long bytes, long limitBytes) {
+        long percent = 100 * bytes / limitBytes;
         String limit = "jute.maxbuffer (" + limitBytes + " bytes)";
         String state = percent >= 100
                 ? " exceeds " + limit + ", so clients with that limit lose their connection when they read it"

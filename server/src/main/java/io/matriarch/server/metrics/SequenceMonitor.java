@@ -1,5 +1,6 @@
 package io.matriarch.server.metrics;
 
+import java.util.function.Predicate;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.SequenceCounters;
 import io.matriarch.core.tree.SequenceCounters.Usage;
@@ -18,18 +19,22 @@ public final class SequenceMonitor {
 
     /** Returns the warnings about the highest counters of {@code tree}. */
     public static List<String> warningsFor(DataTree tree) {
+        return warningsFor(tree, path -> true);
+    }
+
+    static List<String> warningsFor(DataTree tree, Predicate<String> mayName) {
         return tree.sequences().atLeast(WARN_FROM).stream()
                 .limit(MAX_WARNINGS)
-                .map(SequenceMonitor::describe)
+                .map(counter -> describe(counter, mayName.test(counter.path()) ? counter.path() : TreeMonitor.UNNAMED))
                 .toList();
     }
 
-    private static String describe(Usage counter) {
+    private static String describe(Usage counter, String name) {
         String state = counter.isExhausted()
                 ? " is exhausted, so sequential creates under it fail with NodeExists"
                 : " is at " + 100L * counter.value() / SequenceCounters.LIMIT
                         + "% of its limit, at which sequential creates under it will fail";
         String fix = counter.path().equals("/") ? "" : ", or stop them and delete and recreate the znode";
-        return "The sequence counter of " + counter.path() + state + "; move its clients to another parent znode" + fix;
+        return "The sequence counter of " + name + state + "; move its clients to another parent znode" + fix;
     }
 }

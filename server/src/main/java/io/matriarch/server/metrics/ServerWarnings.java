@@ -1,5 +1,7 @@
 package io.matriarch.server.metrics;
 
+import java.util.function.Predicate;
+import java.util.function.Function;
 import io.matriarch.server.internal.Internal;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -11,7 +13,7 @@ import java.util.function.Supplier;
  */
 @Internal
 public final class ServerWarnings {
-    private final List<Supplier<List<String>>> sources = new CopyOnWriteArrayList<>();
+    private final List<Function<Predicate<String>, List<String>>> sources = new CopyOnWriteArrayList<>();
 
     /**
      * Adds a source of warnings. The source does its own logging.
@@ -20,11 +22,21 @@ public final class ServerWarnings {
      *     must not block
      */
     public void register(Supplier<List<String>> source) {
+        sources.add(mayName -> source.get());
+    }
+
+    /** Adds a source whose warnings are about znodes. It receives the test for the paths that the caller may learn. */
+    public void registerWithPaths(Function<Predicate<String>, List<String>> source) {
         sources.add(source);
     }
 
-    /** Returns the active warnings of all sources. */
+    /** Returns the active warnings of all sources, without the path of any znode. */
     public List<String> active() {
-        return sources.stream().flatMap(source -> source.get().stream()).toList();
+        return active(path -> false);
+    }
+
+    /** Returns the active warnings of all sources, with only those paths of znodes that {@code mayName} accepts. */
+    public List<String> active(Predicate<String> mayName) {
+        return sources.stream().flatMap(source -> source.apply(mayName).stream()).toList();
     }
 }

@@ -1,5 +1,6 @@
 package io.matriarch.server.metrics;
 
+import java.util.function.Predicate;
 import io.matriarch.core.peer.PeerInspection;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.tree.DataTree;
@@ -19,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 /** Reports znodes that approach a limit: of their sequence counter, or of their list of children. Event loop only. */
 @Internal
 public final class TreeMonitor {
+    /** Stands for a path that the caller may not learn. */
+    static final String UNNAMED = "a znode (named in the server's log)";
+
     private static final long REMINDER_NANOS = TimeUnit.HOURS.toNanos(1);
     private static final int MAX_REMEMBERED = 1000;
 
@@ -52,14 +56,15 @@ public final class TreeMonitor {
                 "matriarch_child_list_limit_bytes",
                 "this server's jute.maxbuffer; a client with the same value cannot read a larger list",
                 () -> juteMaxBuffer);
-        warnings.register(monitor::warnings);
+        warnings.registerWithPaths(monitor::warnings);
         Periodic.run(loop, Duration.ofSeconds(1), monitor::check);
     }
 
-    private static List<String> warningsFor(DataTree tree, int juteMaxBuffer) {
+    private static List<String> warningsFor(DataTree tree, int juteMaxBuffer, Predicate<String> mayName) {
         return Stream.concat(
-                        SequenceMonitor.warningsFor(tree).stream(),
-                        ChildListMonitor.warningsFor(tree, juteMaxBuffer).stream())
+                        SequenceMonitor.warningsFor(tree, mayName).stream(),
+                        ChildListMonitor.warningsFor(tree, juteMaxBuffer, mayName).stream())
+                .distinct()
                 .toList();
     }
 
@@ -72,15 +77,15 @@ public final class TreeMonitor {
             logged.clear();
             remindedNanos = nowNanos;
         }
-        for (String warning : warnings()) {
+        for (String warning : warnings(path -> true)) {
             if (logged.add(warning)) {
                 log.accept(new TraceEvent.Warning(TraceEvent.Topic.SESSION, warning));
             }
         }
     }
 
-    private List<String> warnings() {
+    private List<String> warnings(Predicate<String> mayName) {
         PeerInspection now = core.get();
-        return now == null ? List.of() : warningsFor(now.tree(), juteMaxBuffer);
+        return now == null ? List.of() : warningsFor(now.tree(), juteMaxBuffer, mayName);
     }
 }

@@ -1,5 +1,9 @@
 package io.matriarch.server.internal.host;
 
+import io.matriarch.server.internal.words.WordCaller;
+import io.matriarch.server.admin.AdminPort;
+import java.net.InetSocketAddress;
+import java.util.function.Predicate;
 import io.matriarch.core.peer.PeerInspection;
 import io.matriarch.server.client.ClientPort;
 import io.matriarch.server.config.ServerConfig;
@@ -24,6 +28,7 @@ final class FourLetterWordSource implements ClientPort.Answers {
     private final Sizes proposalSizes;
     private final PendingTransfers transfers;
     private final @Nullable ElectionJournal journal;
+    private final ServerConfig config;
     private final PeerCommand peerCommand;
     private final MetricsCollector collector;
     private final RuokDelay ruokDelay;
@@ -51,6 +56,7 @@ final class FourLetterWordSource implements ClientPort.Answers {
         this.proposalSizes = metrics.disk().proposals();
         this.transfers = transfers;
         this.journal = journal;
+        this.config = config;
         this.peerCommand = new PeerCommand(config, fsyncs, warnings, keys);
         this.collector = new MetricsCollector(
                 config.metrics(), metrics.registry(), eventLoop, this::statusSnapshot, core::inspection);
@@ -85,7 +91,20 @@ final class FourLetterWordSource implements ClientPort.Answers {
 
     @Override
     public String standing(int clients) {
-        return peerCommand.of(core.status(), core.inspection(), clients);
+        return peerCommand.of(core.status(), core.inspection(), clients, path -> false);
+    }
+
+    @Override
+    public String standing(int clients, WordCaller caller) {
+        PeerInspection inspection = core.inspection();
+        if (inspection == null || !(caller.remoteAddress() instanceof InetSocketAddress remote)) {
+            return standing(clients);
+        }
+        // Anyone may send peer by default. The test is built only if a warning has a path.
+        Predicate<String> mayName = path -> AdminPort.visiblePaths(
+                        config, inspection.tree(), remote.getAddress(), caller.identities())
+                .test(path);
+        return peerCommand.of(core.status(), inspection, clients, mayName);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.matriarch.server.internal.host;
 
+import java.util.function.Predicate;
 import io.matriarch.core.database.HeapLedger;
 import io.matriarch.core.database.MemoryBudget;
 import io.matriarch.core.peer.PeerInspection;
@@ -39,9 +40,9 @@ final class PeerCommand {
     }
 
     /** The answer to {@code peer}: one line of JSON, or a sentence followed by one line for each warning, tree size and overload. */
-    String of(@Nullable PeerStatus status, @Nullable PeerInspection core, int clients) {
+    String of(@Nullable PeerStatus status, @Nullable PeerInspection core, int clients, Predicate<String> mayName) {
         if (config.isStandalone()) {
-            return "A standalone server has no ensemble.\n" + warningLines()
+            return "A standalone server has no ensemble.\n" + warningLines(mayName)
                     + treeSizes(core).entrySet().stream()
                             .map(size -> size.getKey() + ": " + size.getValue() + "\n")
                             .collect(Collectors.joining())
@@ -50,7 +51,7 @@ final class PeerCommand {
                             : "ensembleId: " + status.integrity().ensemble() + "\n")
                     + overloadLines(core);
         } else if (status == null) {
-            return "This server has only just begun.\n" + warningLines();
+            return "This server has only just begun.\n" + warningLines(mayName);
         }
         FsyncLatencies.Latency latency = fsyncs.latency();
         PeerAnswer answer = new PeerAnswer(
@@ -93,7 +94,7 @@ final class PeerCommand {
         more.put("keeperFlags", keeper.flags().stream().map(KeeperFlag::label).toList());
         more.put("keeperReason", keeper.reason());
         more.putAll(treeSizes(core));
-        more.put("warnings", warnings.active());
+        more.put("warnings", warnings.active(mayName));
         more.put("advisories", PeerAuthorization.advisories(config));
         more.put("certificates", keys.fingerprints());
         more.put("overload", overload(core));
@@ -133,8 +134,8 @@ final class PeerCommand {
                 .collect(Collectors.joining());
     }
 
-    private String warningLines() {
-        return warnings.active().stream()
+    private String warningLines(Predicate<String> mayName) {
+        return warnings.active(mayName).stream()
                 .map(warning -> "WARNING: " + warning + "\n")
                 .collect(Collectors.joining());
     }

@@ -85,7 +85,7 @@ final class FourLetterWordHandler {
             return;
         }
         if (word.equals(FourLetterWords.PEER)) {
-            caller.respond(source.standing(caller.connectionCount() - 1));
+            caller.respond(source.standing(caller.connectionCount() - 1, caller));
             return;
         }
         if (isListing && FourLetterWords.mayBeLong(word)) {

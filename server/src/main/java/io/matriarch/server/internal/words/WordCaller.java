@@ -1,5 +1,6 @@
 package io.matriarch.server.internal.words;
 
+import io.matriarch.wire.Id;
 import io.matriarch.server.internal.inspection.ConnectionStatus;
 import io.matriarch.wire.Bytes;
 import java.net.SocketAddress;
@@ -9,6 +10,11 @@ import java.util.concurrent.CompletableFuture;
 /** The connection on which a four-letter word arrived, and its client port. Event loop only, except for the port numbers. */
 public interface WordCaller {
     SocketAddress remoteAddress();
+
+    /** Returns the identities from the caller's certificate. */
+    default List<Id> identities() {
+        return List.of();
+    }
 
     /** Sends the response and closes the connection. */
     default void respond(String text) {

@@ -34,6 +34,11 @@ public interface WordSource {
     /** Returns the response to {@code peer}, given the number of connected {@code clients}. */
     String standing(int clients);
 
+    /** Like {@link #standing(int)}, with the paths of znodes that {@code caller} may learn. */
+    default String standing(int clients, WordCaller caller) {
+        return standing(clients);
+    }
+
     /** Transfers leadership to {@code server} and returns the result. The future completes on the event loop. */
     CompletableFuture<String> lead(ServerId server);
 
