@@ -37,7 +37,7 @@ class SelectedAddressTlsTest {
         settings.setProperty("zookeeper.ssl.keyStore.location", keys.toString());
         settings.setProperty("zookeeper.ssl.trustStore.location", trusted.toString());
         Network network = new Network(null, 60_000, new ClientAccess(settings, List.of()));
-        HttpsServer server = HttpsServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        HttpsServer server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setHttpsConfigurator(new HttpsConfigurator(network.access().httpsContext()));
         server.createContext("/", exchange -> {
             exchange.sendResponseHeaders(200, -1);

@@ -11,6 +11,7 @@ import io.matriarch.wire.Bytes;
 import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.client.Request;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -126,6 +127,7 @@ class OperationCountsTest {
     }
 
     private static String word(int port, String word) throws IOException {
-        return FourLetterWord.send(new InetSocketAddress("127.0.0.1", port), word, Duration.ofSeconds(30));
+        return FourLetterWord.send(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), port), word, Duration.ofSeconds(30));
     }
 }

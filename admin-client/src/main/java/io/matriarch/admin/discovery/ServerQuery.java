@@ -1,6 +1,5 @@
 package io.matriarch.admin.discovery;
 
-import io.matriarch.server.metrics.ChildListMonitor;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -12,6 +11,7 @@ import io.matriarch.admin.connection.TlsMismatchException;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.server.client.PeerAnswer;
+import io.matriarch.server.metrics.ChildListMonitor;
 import io.matriarch.server.metrics.OverloadCount;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.ServerId;

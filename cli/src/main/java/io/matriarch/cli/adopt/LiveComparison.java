@@ -1,7 +1,5 @@
 package io.matriarch.cli.adopt;
 
-import java.util.stream.Stream;
-import java.io.File;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.FourLetterWord;
@@ -15,6 +13,7 @@ import io.matriarch.server.config.ConfigLine;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.wire.election.HostPort;
 import io.matriarch.wire.text.ShellWords;
+import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -26,6 +25,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Compares Matriarch's effective settings with those of the running ZooKeeper. It connects only to ports of that process. */
@@ -35,6 +35,7 @@ final class LiveComparison {
 
     /** Linux rounds the boot time, from which a process's start time is derived. */
     private static final int START_TOLERANCE_SECONDS = 2;
+
     private static final int REWRITE_MILLIS = 2000;
 
     /** The fields of the admin command "configuration", and their names in the response to conf. */
@@ -250,7 +251,8 @@ final class LiveComparison {
     /** With reconfigEnabled, ZooKeeper rewrites zoo.cfg right after it has written a dynamic configuration file. */
     static boolean isRewrittenByServer(Path zooCfg) {
         File file = zooCfg.toAbsolutePath().toFile();
-        File[] dynamic = file.getParentFile().listFiles((directory, name) -> name.startsWith(file.getName() + ".dynamic."));
+        File[] dynamic =
+                file.getParentFile().listFiles((directory, name) -> name.startsWith(file.getName() + ".dynamic."));
         return dynamic != null
                 && Stream.of(dynamic)
                         .anyMatch(each -> Math.abs(file.lastModified() - each.lastModified()) <= REWRITE_MILLIS);

@@ -1,7 +1,6 @@
 package io.matriarch.cli.ensemble;
 
-import static org.awaitility.Awaitility.await;
-import org.junit.jupiter.params.provider.CsvSource;
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -25,6 +24,7 @@ import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
@@ -107,9 +107,10 @@ class FullTreeTest {
         "1, 'peer,busy', true,  true",
         "3, 'mntr',      false, false"
     })
-    void aLargeListIsReported_andNamedOnlyIfTheCallerMayKnowIt(int size, String words, boolean isPrivate, boolean isNamed)
-            throws Exception {
-        try (TestEnsemble ensemble = TestEnsemble.start(size, config -> config.fourLetterWords(List.of(words.split(","))))) {
+    void aLargeListIsReported_andNamedOnlyIfTheCallerMayKnowIt(
+            int size, String words, boolean isPrivate, boolean isNamed) throws Exception {
+        try (TestEnsemble ensemble =
+                TestEnsemble.start(size, config -> config.fourLetterWords(List.of(words.split(","))))) {
             ZooKeeper client = new ZooKeeper(ensemble.leader().connectString(), 30_000, event -> {});
             try {
                 create(client, "/app", 0);

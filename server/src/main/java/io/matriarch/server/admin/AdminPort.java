@@ -1,7 +1,5 @@
 package io.matriarch.server.admin;
 
-import java.net.InetAddress;
-import java.util.function.Predicate;
 import io.matriarch.core.database.MemoryBudget;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.server.config.AdminSettings;
@@ -14,12 +12,14 @@ import io.matriarch.server.internal.Internal;
 import io.matriarch.server.metrics.MetricsCollector;
 import io.matriarch.server.tls.CallerCertificates;
 import io.matriarch.wire.Id;
+import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @hidden
  */
 @Internal
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that @hidden applies to classes
 public final class AddressReview {
     private static final String FIX_NAME = "correct the name in /etc/hosts or DNS";
 

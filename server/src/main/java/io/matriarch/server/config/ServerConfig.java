@@ -311,6 +311,7 @@ public final class ServerConfig {
      * @hidden
      */
     @Internal
+    @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that @hidden applies to methods
     public Optional<QuorumTls> outgoingQuorumTls() {
         return Optional.ofNullable(outgoingQuorumTls);
     }
@@ -396,8 +397,13 @@ public final class ServerConfig {
         return metrics;
     }
 
-    /** Returns whether clients would log in with SASL passwords, but {@code fips-mode} forbids them. */
+    /**
+     * Returns whether clients would log in with SASL passwords, but {@code fips-mode} forbids them.
+     *
+     * @hidden
+     */
     @Internal
+    @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that @hidden applies to methods
     public boolean refusesSaslPasswords() {
         ClientSasl sasl = clientAccess().sasl();
         return sasl != null && sasl.acceptor() instanceof QuorumSasl.Passwords && get(QuorumSaslKeys.FIPS_MODE);
@@ -409,6 +415,7 @@ public final class ServerConfig {
      * @hidden
      */
     @Internal
+    @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that @hidden applies to methods
     public List<MetricsPort> metricsPorts() {
         return metricsPorts;
     }
@@ -433,8 +440,13 @@ public final class ServerConfig {
         return text.append("version=").append(Long.toHexString(configVersion)).toString();
     }
 
-    /** Returns the address for TLS clients in the line of {@code sid}, or null if the line has none. */
+    /**
+     * Returns the address for TLS clients in the line of {@code sid}, or null if the line has none.
+     *
+     * @hidden
+     */
     @Internal
+    @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that @hidden applies to methods
     public @Nullable HostPort securePartOf(ServerId sid) {
         return secureParts.get(sid);
     }

@@ -1,11 +1,11 @@
 package io.matriarch.server.metrics;
 
-import java.util.function.Predicate;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.Znode;
 import io.matriarch.server.internal.Internal;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Measures lists of children against {@code jute.maxbuffer}, beyond which clients cannot receive them. */
 @Internal

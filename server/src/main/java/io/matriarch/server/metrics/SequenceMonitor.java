@@ -1,11 +1,11 @@
 package io.matriarch.server.metrics;
 
-import java.util.function.Predicate;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.SequenceCounters;
 import io.matriarch.core.tree.SequenceCounters.Usage;
 import io.matriarch.server.internal.Internal;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Describes sequence counters that are nearly or completely exhausted. */
 @Internal

@@ -1,10 +1,10 @@
 package io.matriarch.server.metrics;
 
-import java.util.function.Predicate;
-import java.util.function.Function;
 import io.matriarch.server.internal.Internal;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -37,6 +37,8 @@ public final class ServerWarnings {
 
     /** Returns the active warnings of all sources, with only those paths of znodes that {@code mayName} accepts. */
     public List<String> active(Predicate<String> mayName) {
-        return sources.stream().flatMap(source -> source.apply(mayName).stream()).toList();
+        return sources.stream()
+                .flatMap(source -> source.apply(mayName).stream())
+                .toList();
     }
 }

@@ -1,6 +1,5 @@
 package io.matriarch.server.metrics;
 
-import java.util.function.Predicate;
 import io.matriarch.core.peer.PeerInspection;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.tree.DataTree;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

@@ -2,6 +2,7 @@ package io.matriarch.server.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.harness.process.ProcessCommand;
 import io.matriarch.harness.tls.KeyStores;
 import io.matriarch.harness.tls.TestIdentity;
 import io.matriarch.junit.VerifyTier;
@@ -14,7 +15,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,26 +27,14 @@ class JvmRevocationTest {
 
     @Test
     void explicitFalseOverridesThePropertyExceptOnHttpPorts() throws Exception {
-        Path output = dir.resolve("output");
-        Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-Dcom.sun.net.ssl.checkRevocation=true",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Trial.class.getName(),
-                        dir.toString().replace('\\', '/'))
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
-        try {
-            assertThat(process.waitFor(90, TimeUnit.SECONDS)).isTrue();
-        } finally {
-            process.destroyForcibly();
-        }
-        assertThat(Files.readAllLines(output))
+        String output = ProcessCommand.java(Trial.class, "-Dcom.sun.net.ssl.checkRevocation=true")
+                .arguments(dir.toString().replace('\\', '/'))
+                .run(Duration.ofSeconds(90))
+                .output();
+
+        assertThat(output.lines())
                 .filteredOn(line -> line.startsWith("RESULT"))
-                .as(Files.readString(output))
+                .as(output)
                 .containsExactly(
                         "RESULT crl=: client false, admin false", "RESULT crl=false: client true, admin false");
     }

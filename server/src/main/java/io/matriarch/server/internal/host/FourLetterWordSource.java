@@ -1,14 +1,12 @@
 package io.matriarch.server.internal.host;
 
-import io.matriarch.server.internal.words.WordCaller;
-import io.matriarch.server.admin.AdminPort;
-import java.net.InetSocketAddress;
-import java.util.function.Predicate;
 import io.matriarch.core.peer.PeerInspection;
+import io.matriarch.server.admin.AdminPort;
 import io.matriarch.server.client.ClientPort;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.internal.disk.FsyncLatencies;
 import io.matriarch.server.internal.operator.PendingTransfers;
+import io.matriarch.server.internal.words.WordCaller;
 import io.matriarch.server.journal.ElectionJournal;
 import io.matriarch.server.metrics.MeasuredServer;
 import io.matriarch.server.metrics.MetricsCollector;
@@ -17,8 +15,10 @@ import io.matriarch.server.metrics.ServerWarnings;
 import io.matriarch.server.metrics.Sizes;
 import io.matriarch.server.metrics.StatusSnapshot;
 import io.matriarch.wire.ServerId;
+import java.net.InetSocketAddress;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Takes the server's status snapshots and supplies the other state that four-letter words report. Event loop only. */
@@ -101,9 +101,9 @@ final class FourLetterWordSource implements ClientPort.Answers {
             return standing(clients);
         }
         // Anyone may send peer by default. The test is built only if a warning has a path.
-        Predicate<String> mayName = path -> AdminPort.visiblePaths(
-                        config, inspection.tree(), remote.getAddress(), caller.identities())
-                .test(path);
+        Predicate<String> mayName =
+                path -> AdminPort.visiblePaths(config, inspection.tree(), remote.getAddress(), caller.identities())
+                        .test(path);
         return peerCommand.of(core.status(), inspection, clients, mayName);
     }
 

@@ -1,8 +1,8 @@
 package io.matriarch.server.internal.words;
 
-import io.matriarch.wire.Id;
 import io.matriarch.server.internal.inspection.ConnectionStatus;
 import io.matriarch.wire.Bytes;
+import io.matriarch.wire.Id;
 import java.net.SocketAddress;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

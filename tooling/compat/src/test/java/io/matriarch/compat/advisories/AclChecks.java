@@ -1,6 +1,5 @@
 package io.matriarch.compat.advisories;
 
-import static io.matriarch.compat.advisories.WireSession.create;
 import static io.matriarch.compat.advisories.WireSession.grant;
 import static io.matriarch.compat.advisories.WireSession.setData;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -33,12 +32,12 @@ final class AclChecks {
         try (WireSession client = new WireSession(product.shared())) {
             for (int round = 0; round < ROUNDS; round++) {
                 String path = "/pending" + round;
-                client.require(create(path, Acl.OPEN));
-                client.require(create(path + "/old", Acl.OPEN));
+                client.require(WireSession.create(path, Acl.OPEN));
+                client.require(WireSession.create(path + "/old", Acl.OPEN));
                 List<Reply> replies = client.pipeline(List.of(
                         new Request.SetAcl(path, Acl.READ, -1),
                         setData(path, "late"),
-                        create(path + "/new", Acl.OPEN),
+                        WireSession.create(path + "/new", Acl.OPEN),
                         new Request.Delete(path + "/old", -1),
                         new Request.Multi(List.of(setData(path, "late"))),
                         new Request.SetAcl(path, Acl.OPEN, -1)));
@@ -58,8 +57,8 @@ final class AclChecks {
         ServerProcess server = product.shared();
         List<Acl> acl = List.of(grant(Permission.ALL, OWNER));
         try (WireSession owner = WireSession.of(server, OWNER)) {
-            owner.require(create("/kept", acl));
-            owner.require(create("/kept/znode", acl));
+            owner.require(WireSession.create("/kept", acl));
+            owner.require(WireSession.create("/kept/znode", acl));
             owner.require(new Request.Create(
                     OpCode.CREATE_CONTAINER,
                     "/kept/container",
@@ -86,8 +85,8 @@ final class AclChecks {
         ServerProcess server = product.shared();
         try (WireSession owner = WireSession.of(server, OWNER);
                 WireSession stranger = new WireSession(server)) {
-            owner.require(create("/restored-secret", List.of(grant(Permission.ALL, OWNER))));
-            owner.require(create("/restored-open", Acl.OPEN));
+            owner.require(WireSession.create("/restored-secret", List.of(grant(Permission.ALL, OWNER))));
+            owner.require(WireSession.create("/restored-open", Acl.OPEN));
             List<String> paths = List.of("/restored-secret", "/restored-open");
             stranger.require(new Request.SetWatches(0, paths, paths, paths, List.of(), List.of(), false));
             stranger.require(new Request.SetWatches(0, paths, paths, paths, paths, paths, true));
@@ -103,14 +102,14 @@ final class AclChecks {
         List<Acl> secret = List.of(grant(Permission.ALL, OWNER));
         try (WireSession owner = WireSession.of(server, OWNER);
                 WireSession stranger = new WireSession(server)) {
-            owner.require(create("/watched", Acl.OPEN));
+            owner.require(WireSession.create("/watched", Acl.OPEN));
             stranger.require(new Request.AddWatch("/watched", PERSISTENT_RECURSIVE));
             stranger.require(new Request.AddWatch("/watched/secret", PERSISTENT));
-            owner.require(create("/watched/secret", secret));
-            owner.require(create("/watched/secret/child", secret));
+            owner.require(WireSession.create("/watched/secret", secret));
+            owner.require(WireSession.create("/watched/secret/child", secret));
             owner.require(setData("/watched/secret", "changed"));
             owner.require(new Request.Delete("/watched/secret/child", -1));
-            owner.require(create("/watched/open", Acl.OPEN));
+            owner.require(WireSession.create("/watched/open", Acl.OPEN));
             assertThat(stranger.eventPaths())
                     .as("the events of persistent watches")
                     .containsOnly("/watched/open");
@@ -125,7 +124,7 @@ final class AclChecks {
         try (WireSession owner = WireSession.of(server, OWNER);
                 WireSession reader = WireSession.of(server, "reader");
                 WireSession stranger = new WireSession(server)) {
-            owner.require(create("/digests", List.of(administrator, grant(Permission.READ, "reader"))));
+            owner.require(WireSession.create("/digests", List.of(administrator, grant(Permission.READ, "reader"))));
             assertThat(String.valueOf(owner.require(getAcl).body())).contains(digest);
             assertThat(String.valueOf(reader.require(getAcl).body()))
                     .as("the ACL as a reader sees it")

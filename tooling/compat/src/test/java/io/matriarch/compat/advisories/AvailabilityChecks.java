@@ -1,6 +1,5 @@
 package io.matriarch.compat.advisories;
 
-import static io.matriarch.compat.advisories.WireSession.create;
 import static io.matriarch.compat.advisories.WireSession.setData;
 import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -49,7 +48,7 @@ final class AvailabilityChecks {
             try (WireSession client = new WireSession(server)) {
                 for (int depth = 0; depth < DEPTH; depth += BATCH) {
                     client.pipeline(IntStream.rangeClosed(depth + 1, depth + BATCH)
-                            .mapToObj(level -> create("/d".repeat(level), Acl.OPEN))
+                            .mapToObj(level -> WireSession.create("/d".repeat(level), Acl.OPEN))
                             .toList());
                 }
                 long completeZxid =
@@ -82,7 +81,7 @@ final class AvailabilityChecks {
                         product.start("multi-read", options -> options.withHeapMegabytes(HEAP_MEGABYTES));
                 WireSession client = new WireSession(standalone.server(1))) {
             Request read = new Request.GetData("/large", false);
-            client.require(create("/large", Bytes.wrap(new byte[LARGE_ZNODE_BYTES]), Acl.OPEN));
+            client.require(WireSession.create("/large", Bytes.wrap(new byte[LARGE_ZNODE_BYTES]), Acl.OPEN));
             int error = client.send(new Request.MultiRead(Collections.nCopies(LARGE_READS, read)))
                     .err();
             assertThat(error)
@@ -108,7 +107,7 @@ final class AvailabilityChecks {
             }
             assertRestarts(server);
             try (WireSession client = new WireSession(server)) {
-                client.require(create("/after", Acl.OPEN));
+                client.require(WireSession.create("/after", Acl.OPEN));
             }
         }
     }
@@ -118,23 +117,23 @@ final class AvailabilityChecks {
         for (String znode : QUOTA_ZNODES) {
             for (String text : MALFORMED_QUOTAS) {
                 String app = "/app" + requests.size();
-                requests.add(create(app, Acl.OPEN));
-                requests.add(create(QUOTAS + app, Acl.OPEN));
-                QUOTA_ZNODES.forEach(
-                        each -> requests.add(create(QUOTAS + app + each, Bytes.utf8("count=9,bytes=9"), Acl.OPEN)));
+                requests.add(WireSession.create(app, Acl.OPEN));
+                requests.add(WireSession.create(QUOTAS + app, Acl.OPEN));
+                QUOTA_ZNODES.forEach(each ->
+                        requests.add(WireSession.create(QUOTAS + app + each, Bytes.utf8("count=9,bytes=9"), Acl.OPEN)));
                 requests.add(setData(QUOTAS + app + znode, text));
-                requests.add(create(app + "/child", Acl.OPEN));
+                requests.add(WireSession.create(app + "/child", Acl.OPEN));
                 requests.add(new Request.SetData(QUOTAS + app + znode, null, -1));
                 requests.add(setData(app, "data"));
                 requests.add(new Request.Delete(QUOTAS + app + znode, -1));
-                requests.add(create(QUOTAS + app + znode, Bytes.utf8(text), Acl.OPEN));
+                requests.add(WireSession.create(QUOTAS + app + znode, Bytes.utf8(text), Acl.OPEN));
                 requests.add(new Request.Delete(app + "/child", -1));
             }
             // These paths name no znode that the quota could apply to.
             for (String parent : List.of(QUOTAS, "/zookeeper")) {
-                requests.add(create(parent + znode, Acl.OPEN));
+                requests.add(WireSession.create(parent + znode, Acl.OPEN));
                 requests.add(new Request.Delete(parent + znode, -1));
-                requests.add(create(parent + znode, Acl.OPEN));
+                requests.add(WireSession.create(parent + znode, Acl.OPEN));
             }
         }
         return requests;

@@ -1,6 +1,5 @@
 package io.matriarch.compat.advisories;
 
-import static io.matriarch.compat.advisories.WireSession.create;
 import static io.matriarch.compat.advisories.WireSession.grant;
 import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -42,9 +41,9 @@ final class DisclosureChecks {
         String name = "ann\t" + FORGED_FIELD + "\n" + FORGED_FIELD;
         try (WireSession named = WireSession.of(server, name);
                 WireSession client = new WireSession(server)) {
-            named.require(create("/audited", Acl.OPEN));
+            named.require(WireSession.create("/audited", Acl.OPEN));
             client.require(new Request.SetAcl("/audited", List.of(grant(Permission.ALL, name)), -1));
-            client.require(create("/audited-last", Acl.OPEN));
+            client.require(WireSession.create("/audited-last", Acl.OPEN));
         }
         List<String> fields = linesAfter(server, "znode=/audited-last").stream()
                 .flatMap(line -> Stream.of(line.split("\t", -1)))

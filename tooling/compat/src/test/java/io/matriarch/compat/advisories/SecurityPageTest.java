@@ -2,6 +2,7 @@ package io.matriarch.compat.advisories;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.junit.VerifyTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Keeps the tables of advisories in SECURITY.md consistent with the tests. */
+@VerifyTier
 class SecurityPageTest {
     /** Surefire starts tests in their module's directory. */
     private static final Path ROOT = Path.of("..", "..");
