@@ -99,13 +99,26 @@ public final class BatchClient extends ZooKeeper {
     public static BatchClient open(
             String servers, int timeoutMillis, Watcher watcher, boolean isReadOnly, ZKClientConfig config)
             throws IOException {
+        return open(servers, timeoutMillis, timeoutMillis, watcher, isReadOnly, config);
+    }
+
+    /** Starts to connect, and gives up on one of several servers after {@code attemptMillis} at the latest. */
+    public static BatchClient open(
+            String servers,
+            int timeoutMillis,
+            int attemptMillis,
+            Watcher watcher,
+            boolean isReadOnly,
+            ZKClientConfig config)
+            throws IOException {
         Thread caller = Thread.currentThread();
         HostProvider hosts = new ServerRotation(
                 new ConnectStringParser(servers).getServerAddresses(),
                 host -> caller.equals(Thread.currentThread())
                         ? Network.resolve(new Address(host, 1), TimeLimit.after(FIRST_LOOKUP_MILLIS))
                                 .toArray(InetAddress[]::new)
-                        : InetAddress.getAllByName(host));
+                        : InetAddress.getAllByName(host),
+                timeoutMillis / attemptMillis);
         return new BatchClient(servers, timeoutMillis, watcher, isReadOnly, hosts, config);
     }
 

@@ -29,6 +29,11 @@ final class Session implements AutoCloseable {
     /** A new JVM can need this long to connect to a healthy server. */
     private static final int SHORT_ATTEMPT_MILLIS = 1000;
 
+    /** The wait must outlast a frozen server, which uses up its whole attempt. */
+    private static final int ATTEMPTS = 3;
+
+    private static final int MIN_ATTEMPT_MILLIS = 3000;
+
     private final Screen screen;
     private final ConnectOptions terms;
     private String servers;
@@ -115,6 +120,7 @@ final class Session implements AutoCloseable {
             opening = BatchClient.open(
                     hosts,
                     terms.timeoutMillis,
+                    Math.max(MIN_ATTEMPT_MILLIS, terms.waitMillis / ATTEMPTS),
                     event -> happened(event, connected),
                     terms.isReadOnly,
                     terms.access.settings());

@@ -23,6 +23,7 @@ public final class ServerRotation implements HostProvider {
     }
 
     private final Resolver resolver;
+    private final int minShares;
     private final List<Name> names = new ArrayList<>();
     private volatile int size;
 
@@ -37,6 +38,12 @@ public final class ServerRotation implements HostProvider {
 
     /** May block for a lookup. */
     public ServerRotation(List<InetSocketAddress> servers, Resolver resolver) {
+        this(servers, resolver, 1);
+    }
+
+    /** @param minShares with several servers, an attempt to connect gets at most the session timeout divided by this */
+    public ServerRotation(List<InetSocketAddress> servers, Resolver resolver, int minShares) {
+        this.minShares = minShares;
         if (servers.isEmpty()) {
             throw new IllegalArgumentException("the connect string contains no server");
         }
@@ -51,9 +58,10 @@ public final class ServerRotation implements HostProvider {
         Collections.shuffle(names);
     }
 
+    /** The client uses this only to divide the session timeout among its attempts. */
     @Override
     public int size() {
-        return size;
+        return size > 1 ? Math.max(size, minShares) : size;
     }
 
     @Override

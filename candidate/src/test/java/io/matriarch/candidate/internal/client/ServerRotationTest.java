@@ -44,6 +44,17 @@ class ServerRotationTest {
     }
 
     @Test
+    void attemptsAreShortenedOnlyIfThereIsAnotherServer() {
+        dns.put("one", List.of(1));
+        dns.put("all", List.of(1, 2, 3));
+
+        assertThat(Stream.of("one", "all")
+                        .map(host -> List.of(InetSocketAddress.createUnresolved(host, 2181)))
+                        .map(servers -> new ServerRotation(servers, this::resolve, 9).size()))
+                .containsExactly(1, 9);
+    }
+
+    @Test
     void oneNameForAllServers_repeatsNoAddressBeforeAllOthers() {
         dns.put("zk", List.of(1, 2, 3, 4, 5));
         ServerRotation rotation = of("zk");
