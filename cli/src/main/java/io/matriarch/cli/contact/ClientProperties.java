@@ -16,7 +16,7 @@ final class ClientProperties {
     static Map<String, String> read(String origin, Path file) {
         SettingsFile settings = SettingsFile.read(origin, file);
         settings.values().forEach((key, value) -> {
-            String problem = ClientKeys.problem(key, value);
+            String problem = ClientKeys.problem(key, value, settings.values().keySet());
             if (problem != null) {
                 throw new IllegalArgumentException(
                         origin + ", line " + settings.lines().get(key) + ": " + problem);

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -40,7 +41,8 @@ public final class Context {
     private Context(Path file, SettingsFile settings) {
         this.file = file;
         this.lines = settings.lines();
-        settings.values().forEach(this::add);
+        settings.values()
+                .forEach((key, value) -> add(key, value, settings.values().keySet()));
         addresses = parseServers();
         adminUrls = list(ContextKeys.ADMIN_URLS).map(this::parseUrl).toList();
     }
@@ -57,8 +59,8 @@ public final class Context {
         return new Context(file, settings);
     }
 
-    private void add(String key, String value) {
-        String problem = ContextKeys.problem(key, value);
+    private void add(String key, String value, Set<String> given) {
+        String problem = ContextKeys.problem(key, value, given);
         if (problem != null) {
             throw new IllegalArgumentException(placeOf(key) + ": " + problem);
         } else if (!value.isEmpty()) {

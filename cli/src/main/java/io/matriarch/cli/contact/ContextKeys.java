@@ -67,8 +67,8 @@ final class ContextKeys {
     }
 
     /** Returns why the setting is invalid; null if it is valid. */
-    static @Nullable String problem(String key, String value) {
-        String problem = ClientKeys.problem(key, value);
+    static @Nullable String problem(String key, String value, Set<String> given) {
+        String problem = ClientKeys.problem(key, value, given);
         if (problem != null) {
             return problem;
         } else if (value.isEmpty() && List.of(AUTH, ACL, JAAS, QUORUM_JAAS).contains(key)) {
@@ -82,7 +82,7 @@ final class ContextKeys {
             return null;
         }
         String nearest = ToolConfig.similarKey(key, KNOWN);
-        if (nearest != null) {
+        if (nearest != null && !(key.startsWith(CLIENT) && given.contains(nearest))) {
             return "unknown key " + key + "; did you mean " + nearest + "?";
         } else if (key.startsWith(CLIENT)) {
             return null; // each release of ZooKeeper's client adds settings

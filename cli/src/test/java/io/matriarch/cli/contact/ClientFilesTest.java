@@ -41,6 +41,21 @@ class ClientFilesTest {
         }
     }
 
+    /** Kafka spells these keys differently, so a file for both kinds of client has both. */
+    @Test
+    void similarKey_isAcceptedNextToTheRealOne() throws IOException {
+        Path file = Files.writeString(directory.resolve("client"), """
+                zookeeper.ssl.client.enable=true
+                zookeeper.client.secure=true
+                zookeeper.ssl.enabled.protocols=TLSv1.3
+                zookeeper.ssl.enabledProtocols=TLSv1.3
+                """);
+
+        assertThat(ClientOption.settings("", file).getBoolean(ZKClientConfig.SECURE_CLIENT))
+                .isTrue();
+        assertThat(Context.read(file).access().isSecure()).isTrue();
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {

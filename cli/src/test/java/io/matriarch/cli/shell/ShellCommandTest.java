@@ -236,7 +236,7 @@ class ShellCommandTest {
         Files.writeString(file, "ssl.trustStore.location=/trust.p12\n");
         assertThat(run(NOBODY, "--client-configuration", file.toString(), "help"))
                 .isEqualTo(2);
-        assertThat(err.toString()).contains("has no effect", "zookeeper.ssl.trustStore.location");
+        assertThat(err.toString()).contains("line 1", "did you mean zookeeper.ssl.trustStore.location");
         Files.writeString(file, "zookeeper.client.secure=true\nzookeeper.ssl.keyStore.location=/no/store.p12\n");
         assertThat(run(NOBODY, "--client-configuration", file.toString(), "ls", "/"))
                 .isEqualTo(2);

@@ -58,13 +58,20 @@ public final class ClientKeys {
 
     /** Returns why a setting does not have the effect that its author meant; null if there is no such sign. */
     public static @Nullable String problem(String key, String value) {
+        return problem(key, value, Set.of());
+    }
+
+    /** Like {@link #problem(String, String)}, but a key that resembles one of the {@code given} keys is meant for another reader. */
+    public static @Nullable String problem(String key, String value, Set<String> given) {
         if (SETTING.matcher(value).find()) {
             return "the value contains another setting; put each on its own line, and do not end a line with a backslash";
         } else if (!KNOWN.contains(key)) {
             // Kafka's files have their own name for this switch.
             String meant =
                     key.equals("zookeeper.ssl.client.enable") ? ZKClientConfig.SECURE_CLIENT : nearest(key, KNOWN);
-            return meant == null ? null : "unknown key " + key + "; did you mean " + meant + "?";
+            return meant == null || given.contains(meant)
+                    ? null
+                    : "unknown key " + key + "; did you mean " + meant + "?";
         } else if (SWITCHES.contains(key)) {
             return switchProblem(key, value);
         } else if (key.equals(ZKClientConfig.JUTE_MAXBUFFER) && !isSize(value)) {
