@@ -107,7 +107,7 @@ public final class Verification {
             listener.notCompared("no client address is known: list the servers with --servers");
         } else if (serversCompared() < memberCount && !isIncomplete) {
             listener.notCompared((memberCount - serversCompared()) + " of the " + memberCount
-                    + " members are not serving or have no known client address: list all servers with --servers");
+                    + " members are not serving or have no known client address: start them, or add them to --servers");
         }
     }
 

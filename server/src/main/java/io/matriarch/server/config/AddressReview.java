@@ -140,6 +140,10 @@ public final class AddressReview {
     }
 
     private @Nullable String problemOfPeer(Endpoint peer) {
+        if (peer.resolved().get(0).isAnyLocalAddress() && endpoints.stream().anyMatch(this::isRemote)) {
+            return peer.subject() + " the wildcard address, so this server looks for server " + peer.sid()
+                    + " on its own host; only a server's own line can have it, so check myid and use that server's address";
+        }
         if (peer.isLoopback()
                 && !isMeantAsLoopback(peer.host())
                 && endpoints.stream().anyMatch(Endpoint::isRoutable)) {

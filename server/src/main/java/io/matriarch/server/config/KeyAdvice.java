@@ -41,8 +41,11 @@ final class KeyAdvice {
     static @Nullable String forOption(String name, String value) {
         boolean isPrefixed = name.startsWith(Settings.PREFIX);
         String key = isPrefixed ? name.substring(Settings.PREFIX.length()) : name;
+        // Compat: in a program that embeds the server, ZooKeeper's parser copies the server lines into the system
+        // properties.
         boolean isSilent = isPrefixed
                 ? ConfigKeys.isSupported(key)
+                        || key.matches("(server|group|weight)\\.\\d+")
                         || IgnoredZooKeeperKeys.isHarmless(key, value)
                         || LOGGING.matcher(key).matches()
                 : ConfigKeys.isJvmOption(name) || ConfigKeys.isUnprefixedOption(name) || !KeySpelling.isForServer(name);
@@ -121,12 +124,33 @@ final class KeyAdvice {
         if (hasEffect(name)) {
             return (isOption ? "has no effect; " : "has no effect; in this file, ") + remedy(name, isOption);
         }
-        List<String> meant = meantBy(name);
+        if (name.startsWith(";") || name.startsWith("//")) {
+            return UNKNOWN + "start a comment with #";
+        }
+        // A match with an ignored family is a name that nothing reads.
+        List<String> meant = meantBy(name).stream()
+                .filter(key -> hasEffect(key) || IgnoredZooKeeperKeys.names().contains(key))
+                .toList();
+        meant = meant.isEmpty() && !IgnoredZooKeeperKeys.names().contains(name) ? longerForms(name) : meant;
         if (meant.isEmpty()) {
             String meaning = IgnoredZooKeeperKeys.meaningOf(name);
             return meaning == null ? null : "has no effect: " + meaning;
         }
         return suggest(meant, isOption);
+    }
+
+    /** Returns the keys that have one more word at the start of their last part, as admin.serverPort has for admin.port. */
+    private static List<String> longerForms(String name) {
+        int last = name.lastIndexOf('.') + 1;
+        if (last == 0 || last == name.length()) {
+            return List.of();
+        }
+        Pattern longer = Pattern.compile(
+                Pattern.quote(name.substring(0, last)) + "[a-z]+(?=[A-Z])(?i)" + Pattern.quote(name.substring(last)));
+        return ConfigKeys.all().stream()
+                .map(Key::name)
+                .filter(longer.asMatchPredicate())
+                .toList();
     }
 
     private static String suggest(List<String> meant, boolean isOption) {

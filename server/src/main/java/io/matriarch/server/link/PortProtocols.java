@@ -93,9 +93,9 @@ public final class PortProtocols {
             case CLIENT -> "connect the client to clientPort or secureClientPort";
             case WORD ->
                 service != Service.CLIENTS
-                        ? "send it to clientPort"
+                        ? "send it to clientPort, or with TLS to secureClientPort"
                         : lacksTls
-                                ? "it is plaintext, but this port requires TLS. Use TLS, or send it to clientPort"
+                                ? "it is plaintext, but this port requires TLS. Use TLS, or clientPort if this server has one"
                                 : "no such command exists; check its spelling";
             case ELECTION, QUORUM, SERVER_SASL ->
                 "correct this server's line in the sender's configuration: the order is"

@@ -32,7 +32,7 @@ record FieldLimit(int juteMaxBuffer) {
                 ? null
                 : "sent " + what + " of " + sizeBytes + " bytes, but this server has jute.maxbuffer=" + juteMaxBuffer
                         + " and accepts " + bytes() + " bytes from other servers. Raise -Djute.maxbuffer on this server"
-                        + " to the largest value that any server has or had, at least " + (sizeBytes + 1) / 2
+                        + " to the largest value that any server has or had, or else to " + sizeBytes
                         + ", and restart it";
     }
 }

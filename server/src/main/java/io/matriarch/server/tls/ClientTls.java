@@ -91,7 +91,7 @@ public final class ClientTls {
                 true,
                 isUnified
                         ? UNIFIED_REMEDY
-                        : "set zookeeper.client.secure=true on the client, or connect it to" + " clientPort",
+                        : "set zookeeper.client.secure=true on the client, or use clientPort if this server has one",
                 shown -> objection(shown, channel));
         handshakes.accept(channel, isUnified, steps, client, passage);
     }

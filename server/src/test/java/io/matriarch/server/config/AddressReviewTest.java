@@ -76,6 +76,7 @@ class AddressReviewTest {
             localhost two three |                                | server.1          | loopback.*address that the peers use
             one debian three    |                                | server.2          | 127.0.1.1.*looks for server 2 on its own host
             0.0.0.0 debian three |                               | server.2          | 127.0.1.1
+            one 0.0.0.0 three   |                                | server.2          | wildcard.*own host
             one alias three     |                                | server.2          | 10.0.0.1.*address of server 1.*3888
             one two twin        |                                | server.3          | 10.0.0.2.*address of server 2.*3888
             one second three    |                                | server.2          | 10.0.0.11.*this host

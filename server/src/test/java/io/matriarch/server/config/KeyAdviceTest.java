@@ -67,6 +67,19 @@ class KeyAdviceTest {
         assertThat(follow(typed)).contains(expected);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "admin.port, did you mean admin.serverPort?",
+        "admin.address, did you mean admin.serverAddress?",
+        "metricsProvider.port, did you mean metricsProvider.httpPort?",
+        "leaderPort, check the spelling",
+        ";old, start a comment with #"
+    })
+    void otherMistakes_getAdviceWithRealKeys(String typed, String advice) {
+        assertThat(message(typed)).contains(advice);
+        assertThat(check(typed + "=1", Map.of()).exitCode()).isZero();
+    }
+
     @Test
     void secondWhitelist_isToldWhichWordsItDisables() {
         String key = "4lw.commands.whitelist=";

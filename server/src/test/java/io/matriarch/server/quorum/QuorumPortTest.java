@@ -307,7 +307,7 @@ class QuorumPortTest {
                 .contains("jute.maxbuffer")
                 .doesNotContain("malformed");
         assertThat(events.nextTrace().sentence())
-                .contains(what, "6000001 bytes", "jute.maxbuffer=1048575", "2097150", "on this server", "3000001");
+                .contains(what, "6000001 bytes", "jute.maxbuffer=1048575", "2097150", "on this server", "to 6000001");
         assertThat(transport.loop().submit(quorum::recentLimitProblems).get())
                 .singleElement()
                 .asString()

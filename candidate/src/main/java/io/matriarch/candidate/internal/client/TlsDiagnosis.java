@@ -85,7 +85,8 @@ public final class TlsDiagnosis {
 
     private @Nullable String withoutTls() throws IOException {
         return !respondsInPlaintext() && respondsToHello() && !respondsInPlaintext()
-                ? "the port requires TLS, but this client uses plaintext; set zookeeper.client.secure=true and the stores"
+                ? "the port requires TLS, but this client uses plaintext; if it is the client port, set"
+                        + " zookeeper.client.secure=true and the stores"
                 : null;
     }
 
