@@ -17,6 +17,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
@@ -129,6 +130,26 @@ class FullTreeTest {
                 assertThat(text).contains("50% of jute.maxbuffer");
                 assertThat(text.contains("/app/queue")).as(text).isEqualTo(isNamed);
             });
+        }
+    }
+
+    @Test
+    void statusNamesTheLimitThatKeepsAMemberOut() throws Exception {
+        AtomicInteger built = new AtomicInteger();
+        try (TestEnsemble ensemble = TestEnsemble.start(
+                3, config -> config.juteMaxBuffer(built.incrementAndGet() == 1 ? 1_000_000 : 8_000_000))) {
+            ensemble.kill(1);
+            ZooKeeper client =
+                    new ZooKeeper(ensemble.leaderOtherThan(ensemble.server(1)).connectString(), 30_000, event -> {});
+            try {
+                create(client, "/large", 3_000_000);
+            } finally {
+                client.close();
+            }
+
+            ensemble.restart(1);
+
+            await().until(() -> status(ensemble), text -> text.contains("jute.maxbuffer=1000000"));
         }
     }
 

@@ -266,6 +266,7 @@ public final class ServerHost implements CoreLoop.Owner {
         traces.addListener(watch::traced);
         warnings.register(watch::warnings);
         watch.mention(quorum::recentLimitProblems);
+        warnings.register(quorum::recentLimitProblems);
         return watch;
     }
 
