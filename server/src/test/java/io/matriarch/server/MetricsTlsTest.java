@@ -104,6 +104,16 @@ class MetricsTlsTest {
     }
 
     @Test
+    void theDefaultAdminPortDoesNotServeThemInPlaintext() throws Exception {
+        start(https.replace("admin.enableServer=false", "admin.serverPort=0\nadmin.serverAddress=127.0.0.1") + STORES);
+
+        assertThat(inPlaintext(server.adminPort(), SCRAPE))
+                .contains("404", "httpsPort")
+                .doesNotContain(METRIC);
+        assertThat(server.config().warnings()).anyMatch(warning -> warning.contains("admin.enableServer=false"));
+    }
+
+    @Test
     void optionalCertificatesNeedNoTrustStore() throws Exception {
         start(https + KEY + "metricsProvider.ssl.need.client.auth=false\n");
         assertThat(scrapeAs(stranger)).contains(METRIC);

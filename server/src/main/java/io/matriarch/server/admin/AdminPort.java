@@ -3,6 +3,7 @@ package io.matriarch.server.admin;
 import io.matriarch.core.database.MemoryBudget;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.server.config.AdminSettings;
+import io.matriarch.server.config.MetricsPort;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.http.BlockingWork;
 import io.matriarch.server.http.HttpAnswer;
@@ -92,7 +93,11 @@ public final class AdminPort implements HttpHandler {
             case "/readyz" -> health.ready(running);
             case "/leader" -> health.leading(running);
             case "/stopping" -> stop.answer(request, running);
-            case "/metrics" -> MetricsCollector.scrape(running == null ? null : running.measured());
+            case "/metrics" ->
+                running != null && MetricsPort.requireTls(running.config().metricsPorts())
+                        ? CompletableFuture.completedFuture(
+                                HttpAnswer.text(404, "metrics are served only on metricsProvider.httpsPort\n"))
+                        : MetricsCollector.scrape(running == null ? null : running.measured());
             default ->
                 identities(request).thenCompose(identities -> {
                     request.identify(identities);

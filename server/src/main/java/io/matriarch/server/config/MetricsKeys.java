@@ -84,6 +84,12 @@ public final class MetricsKeys {
 
         String host = settings.get(METRICS_ADDRESS);
         List<MetricsPort> ports = isPrometheus ? ports(settings, host) : List.of();
+        if (MetricsPort.requireTls(ports) && !settings.isGiven(AdminKeys.ADMIN_ENABLED)) {
+            settings.warn(
+                    HTTPS_PORT,
+                    "the admin port is open by default, unlike in ZooKeeper 3.10, and its command monitor shows metrics"
+                            + " without this protection; set admin.enableServer=false, or true to keep it");
+        }
         int port = ports.isEmpty()
                 ? METRICS_PORT.defaultValue()
                 : ports.get(0).address().port();

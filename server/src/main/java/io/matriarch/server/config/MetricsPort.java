@@ -2,6 +2,7 @@ package io.matriarch.server.config;
 
 import io.matriarch.server.internal.Internal;
 import io.matriarch.wire.election.HostPort;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +15,11 @@ import org.jspecify.annotations.Nullable;
 @Internal
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that @hidden applies to classes
 public record MetricsPort(HostPort address, @Nullable QuorumTls tls) {
+    /** Returns whether the operator has restricted metrics to HTTPS with these ports. */
+    public static boolean requireTls(List<MetricsPort> ports) {
+        return !ports.isEmpty() && ports.stream().allMatch(port -> port.tls != null && !port.tls.isUnified());
+    }
+
     /** Returns the accepted protocols, for messages. */
     public String protocols() {
         return tls == null ? "HTTP" : tls.isUnified() ? "HTTP and HTTPS" : "HTTPS";
