@@ -74,7 +74,7 @@ class ClientFilesTest {
                 "zookeeper.ssl.truststore.location=ca.pem",
                 "zookeeper.ssl.keyStore.password=a\\\nzookeeper.client.secure=true",
                 "zookeeper.sasl.client=enabled",
-                "zookeeper.sasl.clientconfig=Billing # ours",
+                "zookeeper.sasl.clientconfig=Billing # team",
                 "zookeeper.sasl.clientconfig='Billing'",
                 "zookeeper.server.realm=\\uZZ",
                 "jute.maxbuffer=10MB"
