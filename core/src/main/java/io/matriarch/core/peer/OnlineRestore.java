@@ -1,10 +1,12 @@
 package io.matriarch.core.peer;
 
+import io.matriarch.core.isolation.IsolationPolicy;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.Now;
 import io.matriarch.core.port.StoredZnodes;
 import io.matriarch.core.port.TraceEvent;
+import io.matriarch.core.request.acl.AccessControl;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.FrozenTree;
 import io.matriarch.core.tree.LeaseWait;
@@ -42,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The restored tree has no sessions and no ephemeral znodes, so every global session has expired on any server that has the tree.
  * Servers expire their local sessions when they see its restore marker ({@link RestoredTree}). New sessions wait for the {@link
- * LeaseWait}, which is part of the restored tree.
+ * LeaseWait}, which is part of the restored tree. So is the current isolation policy, so that revoked credentials stay revoked.
  *
  * <p>Once the installation has started, the outcome is known only when this server serves again. The marker in the tree that it then serves
  * decides, whichever server leads. Success is reported when clients can create sessions again, or at the deadline for the outcome.
@@ -72,6 +74,7 @@ final class OnlineRestore {
         final DataTree tree;
         final FrozenTree view;
         final Event.RestoreRequested request;
+        final IsolationPolicy keptPolicy;
         int copiedPieces;
         boolean isTreeGiven;
 
@@ -80,7 +83,8 @@ final class OnlineRestore {
         boolean isWritten;
         boolean isInstalled;
 
-        Incoming(long snapshotId, Event.RestoreRequested request) {
+        Incoming(long snapshotId, Event.RestoreRequested request, IsolationPolicy keptPolicy) {
+            this.keptPolicy = keptPolicy;
             this.request = request;
             this.snapshotId = snapshotId;
             this.tree = request.tree();
@@ -128,10 +132,18 @@ final class OnlineRestore {
         if (request.waitsForLeases()) {
             LeaseWait.begin(tree, leader.longestLeaseMillis());
         }
+        if (isolation().isOn()) {
+            RestoredTree.keepIsolation(tree, zab.history().tree());
+        }
         RestoredTree.mark(tree, Zxid.ofRestored(leader.epoch()), zab.now().wallMillis());
-        Incoming next = new Incoming(zab.history().nextSnapshotId(), request);
+        Incoming next = new Incoming(zab.history().nextSnapshotId(), request, isolation());
         incoming = next;
         writeNext(next);
+    }
+
+    private IsolationPolicy isolation() {
+        return AccessControl.of(zab.clientService().znodes())
+                .policyOf(zab.history().tree());
     }
 
     void pieceWritten(long snapshotId) {
@@ -195,11 +207,12 @@ final class OnlineRestore {
     }
 
     /**
-     * Whether the epoch rolled over during the write, or a session with a longer timeout became an owner. The wait only grows, and there
-     * is a maximum session timeout, so the snapshot is not written again forever.
+     * Whether the epoch rolled over during the write, an administrator changed the isolation policy, or a session with a longer timeout
+     * became an owner. The wait only grows, and there is a maximum session timeout, so the snapshot is not written again forever.
      */
-    private static boolean isOutdated(Incoming current, Leader leader) {
+    private boolean isOutdated(Incoming current, Leader leader) {
         return current.view.zxid().epoch() != leader.epoch()
+                || !isolation().equals(current.keptPolicy)
                 || (current.request.waitsForLeases() && leader.longestLeaseMillis() > LeaseWait.millis(current.tree));
     }
 

@@ -1,5 +1,6 @@
 package io.matriarch.core.port;
 
+import io.matriarch.core.isolation.IsolationPolicy;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Id;
@@ -180,11 +181,17 @@ public sealed interface Event {
      *
      * @param address its IP address, without the port
      * @param identities the identities established before its first byte, for example by a TLS certificate
+     * @param issuedSeconds the Unix time at which the validity of its certificate starts, or {@link IsolationPolicy#NOT_ISSUED}
      */
-    record ClientLinkUp(LinkId link, String address, List<Id> identities) implements OfClient {
+    record ClientLinkUp(LinkId link, String address, List<Id> identities, long issuedSeconds) implements OfClient {
         /** Copies the list. */
         public ClientLinkUp {
             identities = List.copyOf(identities);
+        }
+
+        /** A client without a certificate. */
+        public ClientLinkUp(LinkId link, String address, List<Id> identities) {
+            this(link, address, identities, IsolationPolicy.NOT_ISSUED);
         }
 
         /** A client without identities. */

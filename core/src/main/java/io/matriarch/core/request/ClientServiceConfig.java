@@ -1,6 +1,7 @@
 package io.matriarch.core.request;
 
 import io.matriarch.core.session.LocalSessions;
+import io.matriarch.core.session.SessionPasswords;
 import io.matriarch.core.session.SessionRules;
 import io.matriarch.wire.ServerId;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param znodes the znode settings
  * @param isAudited whether audit events are reported to the host
  * @param reportsWriters whether the clients that write are reported for the host's session record
+ * @param passwords issues and verifies the passwords of sessions
  */
 public record ClientServiceConfig(
         ServerId self,
@@ -33,7 +35,8 @@ public record ClientServiceConfig(
         AuthenticationRules authentication,
         ZnodeConfig znodes,
         boolean isAudited,
-        boolean reportsWriters) {
+        boolean reportsWriters,
+        SessionPasswords passwords) {
     private static final int DEFAULT_HANDSHAKE_MILLIS = 10_000;
 
     /** Returns the default configuration with the given session timeouts. */
@@ -51,7 +54,8 @@ public record ClientServiceConfig(
                 AuthenticationRules.DEFAULT,
                 ZnodeConfig.DEFAULT,
                 false,
-                false);
+                false,
+                SessionPasswords.DERIVABLE);
     }
 
     /** Returns a copy with the given super user digest and znode settings. */
@@ -73,7 +77,8 @@ public record ClientServiceConfig(
                 rules,
                 config,
                 isAudited,
-                reportsWriters);
+                reportsWriters,
+                passwords);
     }
 
     /** Returns a copy with the given limits. */
@@ -90,7 +95,8 @@ public record ClientServiceConfig(
                 authentication,
                 znodes,
                 isAudited,
-                reportsWriters);
+                reportsWriters,
+                passwords);
     }
 
     /** Returns a copy with the given session settings and maximum number of local sessions. */
@@ -107,7 +113,8 @@ public record ClientServiceConfig(
                 authentication,
                 znodes,
                 isAudited,
-                reportsWriters);
+                reportsWriters,
+                passwords);
     }
 
     /** Returns a copy with the given timeout for the connect request. */
@@ -124,7 +131,8 @@ public record ClientServiceConfig(
                 authentication,
                 znodes,
                 isAudited,
-                reportsWriters);
+                reportsWriters,
+                passwords);
     }
 
     /** Returns a copy with auditing enabled or disabled. */
@@ -141,7 +149,8 @@ public record ClientServiceConfig(
                 authentication,
                 znodes,
                 isWanted,
-                reportsWriters);
+                reportsWriters,
+                passwords);
     }
 
     /** Returns a copy with reports for the session record enabled or disabled. */
@@ -158,6 +167,25 @@ public record ClientServiceConfig(
                 authentication,
                 znodes,
                 isAudited,
-                isWanted);
+                isWanted,
+                passwords);
+    }
+
+    /** Returns a copy with the given session passwords. */
+    public ClientServiceConfig withPasswords(SessionPasswords others) {
+        return new ClientServiceConfig(
+                self,
+                tickMillis,
+                minSessionTimeoutMillis,
+                maxSessionTimeoutMillis,
+                handshakeMillis,
+                bounds,
+                maxLocalSessions,
+                sessionRules,
+                authentication,
+                znodes,
+                isAudited,
+                reportsWriters,
+                others);
     }
 }

@@ -1,5 +1,6 @@
 package io.matriarch.core.tree;
 
+import io.matriarch.core.isolation.IsolationPolicy;
 import io.matriarch.core.table.LongTable;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
@@ -66,6 +67,9 @@ public final class DataTree {
     private long ttlNodesDeleted;
     private Consumer<byte[]> releaseListener = array -> {};
     private @Nullable TxnHeader lastLarge;
+
+    /** Null after its znode has changed. */
+    private @Nullable IsolationPolicy isolation;
 
     /** Creates an empty tree at zxid 0 that contains only the reserved znodes (DISK-8). */
     public DataTree() {
@@ -339,6 +343,15 @@ public final class DataTree {
         return quotas;
     }
 
+    /** Returns the stored isolation policy, whether or not this server applies it. It is the same object until its znode changes. */
+    public IsolationPolicy isolation() {
+        if (isolation == null) {
+            Znode node = find(IsolationPolicy.PATH);
+            isolation = node == null ? IsolationPolicy.EMPTY : IsolationPolicy.parse(node.data());
+        }
+        return isolation;
+    }
+
     /** Returns the sequence counters that have reached a high value. */
     public SequenceCounters sequences() {
         return sequences;
@@ -486,6 +499,13 @@ public final class DataTree {
         digest -= digestOf(node, path);
         size.countObjects(node, -1);
         saveInViews(node);
+        forgetIfPolicy(path);
+    }
+
+    private void forgetIfPolicy(String path) {
+        if (path.equals(IsolationPolicy.PATH)) {
+            isolation = null;
+        }
     }
 
     private void saveInViews(Znode node) {
@@ -553,6 +573,7 @@ public final class DataTree {
         dataBytes += path.length() + node.dataLength();
         size.countPath(node, path, 1);
         afterChange(node, path);
+        forgetIfPolicy(path);
         for (int i = 0; i < views.size(); i++) {
             views.get(i).created(node);
         }

@@ -9,6 +9,7 @@ import io.matriarch.wire.client.WatchEvent;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Executes one setWatches or setWatches2 in slices (CLIENT-13.7). Each watch either fires the event that the client missed since the
@@ -20,6 +21,7 @@ import java.util.Set;
 public final class WatchRestore {
     private final WatchTable table;
     private final LinkId link;
+    private final Predicate<String> isReachable;
     private final long sinceZxid;
     private final Iterator<String> data;
     private final Iterator<String> exist;
@@ -30,8 +32,14 @@ public final class WatchRestore {
     /** The znodes whose deletion was reported between slices. That event also consumed the client's child watch. */
     private final Set<String> deleted = new HashSet<>();
 
-    /** Creates a restore that has not set any watch yet. */
-    public WatchRestore(WatchTable table, LinkId link, Request.SetWatches request) {
+    /**
+     * Creates a restore that has not set any watch yet.
+     *
+     * @param isReachable false for a path of which the client may learn nothing. It gets no one-time watch, because checkWatches would
+     *     reveal whether the watch has fired
+     */
+    public WatchRestore(WatchTable table, LinkId link, Request.SetWatches request, Predicate<String> isReachable) {
+        this.isReachable = isReachable;
         this.table = table;
         this.link = link;
         this.sinceZxid = request.relativeZxid();
@@ -79,7 +87,7 @@ public final class WatchRestore {
     }
 
     private void restoreExisting(DataTree tree, String path, WatchKind kind) {
-        if (deleted.contains(path)) {
+        if (deleted.contains(path) || !isReachable.test(path)) {
             return;
         }
         Znode node = tree.find(path);
@@ -95,6 +103,9 @@ public final class WatchRestore {
     }
 
     private void restoreMissing(DataTree tree, String path) {
+        if (!isReachable.test(path)) {
+            return;
+        }
         Znode node = tree.find(path);
         if (node == null) {
             table.add(link, path, WatchKind.DATA);

@@ -153,7 +153,7 @@ class EveryOperationTest {
     @ParameterizedTest
     @MethodSource("largeReads")
     void largeRead_hasACostEstimate(OpType type) {
-        ClientIdentities identities = new ClientIdentities("10.0.0.1", List.of());
+        ClientIdentities identities = new ClientIdentities("10.0.0.1", List.of(), 0);
         OutputMemory memory = new OutputMemory(new HeapLedger(MemoryBudget.of(1 << 20, 0), () -> 0));
         assertThat(ReadCostEstimator.of(sample(type), client.sessionId, identities, server.tree, memory))
                 .isNotSameAs(ReadCost.SMALL);

@@ -273,7 +273,8 @@ class WatchTableTest {
                                 List.of("/same", "/parent", "/gone"),
                                 List.of("/p"),
                                 List.of("/r"),
-                                true))
+                                true),
+                        path -> true)
                 .advance(tree, Integer.MAX_VALUE);
         assertThat(fired())
                 .containsExactly(

@@ -203,7 +203,7 @@ final class AdminCaller {
     }
 
     boolean checksAcls() {
-        return config.znodes().aclChecks() == AclChecks.ENFORCED;
+        return config.znodes().aclChecks() != AclChecks.SKIPPED;
     }
 
     /** Returns an {@code ip} id in some ACL that matches {@code other} but not this caller, or null if there is none. */

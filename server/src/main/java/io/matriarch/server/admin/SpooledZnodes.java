@@ -1,5 +1,6 @@
 package io.matriarch.server.admin;
 
+import io.matriarch.core.isolation.IsolationPolicy;
 import io.matriarch.core.port.StoredZnodes;
 import io.matriarch.core.table.LongTable;
 import io.matriarch.core.tree.DataTree;
@@ -35,7 +36,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Keeps the znodes of an upload in a temporary file, and makes the checks that loading them would. Ephemeral znodes are dropped. */
 final class SpooledZnodes implements StoredZnodes, AutoCloseable {
-    private static final Set<String> RESERVED = Set.of("", "/zookeeper", "/zookeeper/quota", DataTree.CONFIG);
+    private static final Set<String> RESERVED =
+            Set.of("", "/zookeeper", "/zookeeper/quota", DataTree.CONFIG, IsolationPolicy.PATH);
     /** Precedes each stored piece, because the decoder requires a root. */
     private static final NodeRecord ROOT = new NodeRecord("", null, NodeRecord.OPEN_ACL_ID, 0, 0, 0, 0, 0, 0, 0, 0, 0);
     /** Duplicates are searched in this many passes, each of which holds a part of the hashes. */

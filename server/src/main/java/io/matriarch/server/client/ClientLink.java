@@ -23,6 +23,7 @@ import io.matriarch.server.link.ReceiveBuffer;
 import io.matriarch.server.link.RemoteAddress;
 import io.matriarch.server.tls.ClientTls;
 import io.matriarch.wire.Bytes;
+import io.matriarch.wire.Id;
 import io.matriarch.wire.JuteWriter;
 import io.matriarch.wire.client.ConnectResponse;
 import io.matriarch.wire.client.ErrorCode;
@@ -39,6 +40,7 @@ import io.netty.util.ReferenceCountUtil;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -439,8 +441,12 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
         }
         phase = Phase.FRAMES;
         id = port.nextId(this);
-        port.events()
-                .add(new Event.ClientLinkUp(id, ip, ticket == null ? port.identities(conduit) : ticket.identities()));
+        List<Id> identities = ticket == null ? port.identities(conduit) : ticket.identities();
+        port.events().add(new Event.ClientLinkUp(id, ip, identities, PeerCertificate.issuedSeconds(certificate())));
+    }
+
+    private @Nullable X509Certificate certificate() {
+        return conduit instanceof ChannelConduit tls ? PeerCertificate.of(tls.channel()) : null;
     }
 
     @Override
@@ -599,8 +605,7 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
         String address = String.valueOf(conduit.remoteAddress());
         boolean isSecure = conduit instanceof ChannelConduit netty && ClientTls.isSpokenOn(netty.channel());
         // Before the first frame, a handshake on another thread may hold the lock of the TLS engine.
-        X509Certificate certificate =
-                id != null && conduit instanceof ChannelConduit tls ? PeerCertificate.of(tls.channel()) : null;
+        X509Certificate certificate = id != null ? certificate() : null;
         return new ConnectionStatus(address, isOwn, framesReceived, framesSent, core, isSecure, certificate);
     }
 }

@@ -10,6 +10,7 @@ import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.request.ClientStats;
 import io.matriarch.server.config.CertificateKeys;
 import io.matriarch.server.config.ClientTlsSettings;
+import io.matriarch.server.config.IsolationKeys;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.internal.Internal;
 import io.matriarch.server.internal.inspection.ConnectionStatus;
@@ -228,7 +229,10 @@ public final class ClientPort {
         Consumer<Channel> accepted = channel -> {
             ClientLink link =
                     new ClientLink(this, clearProtocols, new ChannelConduit(channel), ipOf(channel.remoteAddress()));
-            channel.pipeline().addLast(tickets.checker(ticket -> link.ticket = ticket), link);
+            channel.pipeline()
+                    .addLast(
+                            tickets.checker(config.get(IsolationKeys.SESSION_SECRETS), ticket -> link.ticket = ticket),
+                            link);
         };
         console = new ClientSocket(
                 transport, events, "private port of the console", config.clientPortListenBacklog(), accepted, null);

@@ -1,5 +1,6 @@
 package io.matriarch.server.client;
 
+import io.matriarch.core.session.SessionPasswords;
 import io.matriarch.server.internal.Internal;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Id;
@@ -8,7 +9,6 @@ import io.matriarch.wire.JuteWriter;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.client.ConnectRequest;
 import io.matriarch.wire.client.ConnectResponse;
-import io.matriarch.wire.client.SessionPassword;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -79,7 +79,7 @@ public final class ConsoleTickets {
     }
 
     /** Returns a handler that passes on no input before a valid ticket. It fails the connection on anything else. */
-    ChannelHandler checker(Consumer<Ticket> admitted) {
+    ChannelHandler checker(SessionPasswords passwords, Consumer<Ticket> admitted) {
         return new LengthFieldBasedFrameDecoder(MAX_FRAME_BYTES, 0, Integer.BYTES, 0, Integer.BYTES) {
             @Override
             protected @Nullable Object decode(ChannelHandlerContext context, ByteBuf input) throws Exception {
@@ -91,18 +91,18 @@ public final class ConsoleTickets {
                 ConnectRequest request = ConnectRequest.decode(bytes);
                 admitted.accept(verify(Objects.requireNonNullElse(request.passwd(), Bytes.EMPTY)));
                 context.pipeline().remove(this);
-                return withSessionPassword(request);
+                return withSessionPassword(request, passwords);
             }
         };
     }
 
-    private static ByteBuf withSessionPassword(ConnectRequest request) {
+    private static ByteBuf withSessionPassword(ConnectRequest request, SessionPasswords passwords) {
         Bytes frame = new ConnectRequest(
                         request.protocolVersion(),
                         request.lastZxidSeen(),
                         request.timeoutMillis(),
                         request.sessionId(),
-                        SessionPassword.of(request.sessionId()),
+                        passwords.of(request.sessionId()),
                         true,
                         request.readOnly())
                 .encode();

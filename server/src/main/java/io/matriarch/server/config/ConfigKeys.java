@@ -25,6 +25,7 @@ final class ConfigKeys {
             AuthenticationKeys.SECTION,
             ClientSaslKeys.SECTION,
             AuthenticationKeys.ENSEMBLE_SCHEME,
+            IsolationKeys.SECTION,
             AuditKeys.SECTION,
             QuorumSaslKeys.FIPS,
             ClientTlsKeys.PORTS,

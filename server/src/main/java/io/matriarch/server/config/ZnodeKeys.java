@@ -4,7 +4,6 @@ import static io.matriarch.server.config.Key.OutOfRange.REJECT_LATER;
 import static io.matriarch.server.config.Key.Source.JVM_OPTION;
 
 import io.matriarch.core.database.MemoryBudget;
-import io.matriarch.core.request.AclChecks;
 import io.matriarch.core.request.MultiReadLimits;
 import io.matriarch.core.request.ZnodeConfig;
 import io.matriarch.server.config.Key.Feature;
@@ -108,7 +107,7 @@ public final class ZnodeKeys {
 
     static ZnodeConfig znodes(Settings settings) {
         return ZnodeConfig.DEFAULT
-                .withAclChecks(settings.get(AuthenticationKeys.SKIP_ACL) ? AclChecks.SKIPPED : AclChecks.ENFORCED)
+                .withAclChecks(IsolationKeys.aclChecks(settings))
                 .withTtl(settings.get(TTL_ZNODES))
                 .withKeeper(settings.get(KEEPER))
                 .withQuotas(settings.get(ENFORCE_QUOTA))

@@ -1,5 +1,6 @@
 package io.matriarch.server.link;
 
+import io.matriarch.core.isolation.IsolationPolicy;
 import io.matriarch.server.internal.Internal;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
@@ -44,6 +45,13 @@ public final class PeerCertificate {
         } catch (SSLPeerUnverifiedException e) {
             return List.of();
         }
+    }
+
+    /** Returns the time by which a revocation selects the certificates of one identity. */
+    public static long issuedSeconds(@Nullable X509Certificate certificate) {
+        return certificate == null
+                ? IsolationPolicy.NOT_ISSUED
+                : certificate.getNotBefore().toInstant().getEpochSecond();
     }
 
     /** Returns the SHA-256 hash of the DER encoding, in lowercase hexadecimal. */

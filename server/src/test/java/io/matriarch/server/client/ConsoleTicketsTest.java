@@ -3,6 +3,7 @@ package io.matriarch.server.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.matriarch.core.session.SessionPasswords;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Id;
 import io.matriarch.wire.client.ConnectRequest;
@@ -25,7 +26,7 @@ class ConsoleTicketsTest {
 
     @Test
     void aTicketResumesASessionAndIsReturnedAsItsPassword() {
-        EmbeddedChannel channel = new EmbeddedChannel(tickets.checker(admitted::add));
+        EmbeddedChannel channel = new EmbeddedChannel(tickets.checker(SessionPasswords.DERIVABLE, admitted::add));
         channel.writeInbound(connect(tickets.issue(SHOP)));
 
         ByteBuf passed = channel.readInbound();
@@ -46,7 +47,7 @@ class ConsoleTicketsTest {
                 connect(Bytes.wrap(new byte[16])),
                 connect(SessionPassword.of(7)),
                 Unpooled.wrappedBuffer(Bytes.utf8("dump").toByteArray()))) {
-            EmbeddedChannel channel = new EmbeddedChannel(tickets.checker(admitted::add));
+            EmbeddedChannel channel = new EmbeddedChannel(tickets.checker(SessionPasswords.DERIVABLE, admitted::add));
             assertThatThrownBy(() -> channel.writeInbound(input)).isInstanceOf(DecoderException.class);
             assertThat(channel.finish()).isFalse();
         }

@@ -1,23 +1,28 @@
 package io.matriarch.core.request.acl;
 
+import io.matriarch.core.isolation.IsolationPolicy;
+import io.matriarch.core.isolation.PrivateSubtree;
 import io.matriarch.core.request.AclChecks;
 import io.matriarch.core.request.AclScheme;
 import io.matriarch.core.request.AclSchemes;
 import io.matriarch.core.request.ZnodeConfig;
+import io.matriarch.core.tree.DataTree;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Id;
 import io.matriarch.wire.Permission;
+import io.matriarch.wire.client.ErrorCode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Evaluates ACLs, normalizes them when they are set, and redacts them when they are read (CLIENT-11). The schemes world and auth and the
- * identity super are always available. All other schemes come from {@link AclSchemes}.
+ * Evaluates ACLs and the isolation policy. It also normalizes ACLs when they are set, and redacts them when they are read (CLIENT-11). The
+ * schemes world and auth and the identity super are always available. All other schemes come from {@link AclSchemes}.
  */
 public final class AccessControl {
     static final String WORLD = "world";
@@ -46,11 +51,83 @@ public final class AccessControl {
         return new AccessControl(config.aclChecks(), config.schemes());
     }
 
-    /** Whether {@code acl} grants {@code permission} to a client with {@code identities} (CLIENT-11.2). */
-    public boolean permits(List<Acl> acl, int permission, List<Id> identities) {
-        if (checks == AclChecks.SKIPPED || acl == Acl.OPEN || acl.isEmpty() || isSuper(identities)) {
+    /** Returns the isolation policy that this server applies to {@code tree}. */
+    public IsolationPolicy policyOf(DataTree tree) {
+        return isolates() ? tree.isolation() : IsolationPolicy.OFF;
+    }
+
+    /** Whether the server has {@code matriarch.isolation}. */
+    public boolean isolates() {
+        return checks == AclChecks.ISOLATED;
+    }
+
+    /**
+     * Decides whether a client may use {@code permission} on a znode. This is the one rule for requests, watch events and operators:
+     *
+     * <ol>
+     *   <li>In a private subtree, the policy must grant the permission. Otherwise the result is NO_AUTH even if the znode is missing.
+     *   <li>The znode must exist.
+     *   <li>Its ACL must grant the permission to the client, or to an owner of its subtree.
+     * </ol>
+     *
+     * An administrator has every permission.
+     *
+     * @param acl the znode's ACL, or null if there is no such znode
+     * @return OK, NO_AUTH or NO_NODE
+     */
+    public int check(
+            IsolationPolicy policy, String path, @Nullable List<Acl> acl, int permission, List<Id> identities) {
+        PrivateSubtree subtree = policy.subtreeOf(path);
+        boolean isPermitted = admits(subtree, path, permission, identities)
+                && (acl == null
+                        || permits(acl, permission, identities)
+                        || (subtree != null && grants(acl, permission, subtree.owners())));
+        if (!isPermitted && !isAdministrator(policy, identities)) {
+            return ErrorCode.NO_AUTH;
+        }
+        return acl == null ? ErrorCode.NO_NODE : ErrorCode.OK;
+    }
+
+    /** Whether the policy grants one of {@code permissions} at {@code path}: the first step of {@link #check}. */
+    public boolean reaches(IsolationPolicy policy, String path, int permissions, List<Id> identities) {
+        return check(policy, path, null, permissions, identities) != ErrorCode.NO_AUTH;
+    }
+
+    /** Whether {@link #check} grants READ on an existing znode. */
+    public boolean permitsReading(IsolationPolicy policy, String path, List<Acl> acl, List<Id> identities) {
+        return check(policy, path, acl, Permission.READ, identities) == ErrorCode.OK;
+    }
+
+    /** Whether {@code identities} include the super user, or an administrator that {@code policy} names. */
+    public static boolean isAdministrator(IsolationPolicy policy, List<Id> identities) {
+        return isSuper(identities) || policy.namesAdministrator(identities);
+    }
+
+    private boolean admits(@Nullable PrivateSubtree subtree, String path, int permission, List<Id> identities) {
+        if (subtree == null) {
             return true;
         }
+        for (int i = 0; i < subtree.accesses().size(); i++) {
+            PrivateSubtree.Access access = subtree.accesses().get(i);
+            if ((access.entry().perms() & permission) != 0
+                    && matches(access.entry().id(), identities)
+                    && access.covers(path)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Whether {@code acl} grants {@code permission} to a client with {@code identities} (CLIENT-11.2). */
+    boolean permits(List<Acl> acl, int permission, List<Id> identities) {
+        return checks == AclChecks.SKIPPED
+                || acl == Acl.OPEN
+                || acl.isEmpty()
+                || isSuper(identities)
+                || grants(acl, permission, identities);
+    }
+
+    private boolean grants(List<Acl> acl, int permission, List<Id> identities) {
         for (int i = 0; i < acl.size(); i++) {
             Acl entry = acl.get(i);
             if ((entry.perms() & permission) != 0 && matches(entry.id(), identities)) {
@@ -60,9 +137,9 @@ public final class AccessControl {
         return false;
     }
 
-    /** Whether {@code acl} grants READ to a client with {@code identities}. */
-    public boolean permitsReading(List<Acl> acl, List<Id> identities) {
-        return permits(acl, Permission.READ, identities);
+    /** Whether every line of {@code policy} has an effect on this server. */
+    public boolean isValid(IsolationPolicy policy) {
+        return policy.problems().isEmpty() && policy.rules().stream().allMatch(rule -> isWellFormed(rule.identity()));
     }
 
     /**
@@ -127,6 +204,15 @@ public final class AccessControl {
             shown.add(new Id(id.scheme(), scheme == null ? "" : scheme.userOf(id.id())));
         }
         return List.copyOf(shown);
+    }
+
+    /** Names a client's identities for the log, without its address and without password hashes. */
+    public String describe(List<Id> identities) {
+        String names = shown(identities).stream()
+                .filter(id -> !IP.equals(id.scheme()) && schemes.find(id.scheme()) != null)
+                .map(id -> id.scheme() + ":" + id.id())
+                .collect(Collectors.joining(" and "));
+        return names.isEmpty() ? "an unauthenticated client" : names;
     }
 
     private static boolean isSuper(List<Id> identities) {

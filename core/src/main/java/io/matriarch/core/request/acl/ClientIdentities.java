@@ -12,16 +12,23 @@ public final class ClientIdentities {
 
     private static final int ID_BYTES = 32;
 
+    private final long issuedSeconds;
     private List<Id> list;
     private long heapBytes;
 
-    public ClientIdentities(String address, List<Id> ofTransport) {
+    public ClientIdentities(String address, List<Id> ofTransport, long issuedSeconds) {
+        this.issuedSeconds = issuedSeconds;
         this.list = union(List.of(new Id(AccessControl.IP, address)), ofTransport);
     }
 
     /** Returns an immutable list, so that each request can keep the identities that were current when it arrived. */
     public List<Id> list() {
         return list;
+    }
+
+    /** The Unix time at which the validity of the client's certificate starts. */
+    public long issuedSeconds() {
+        return issuedSeconds;
     }
 
     /** The estimated heap use of the identities gained by authentication. */

@@ -1,8 +1,10 @@
 package io.matriarch.core.request.acl;
 
+import io.matriarch.core.isolation.IsolationPolicy;
 import io.matriarch.core.request.AclChecks;
 import io.matriarch.core.request.AuthenticationRules;
 import io.matriarch.core.request.ZnodeConfig;
+import io.matriarch.core.tree.DataTree;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Id;
@@ -41,6 +43,21 @@ public final class OperatorAccess {
     /** Whether {@code acl} grants all of {@code permissions} to {@code identities}. */
     public boolean permits(List<Acl> acl, int permissions, List<Id> identities) {
         return permitsEach(access, acl, permissions, identities);
+    }
+
+    /** Returns the isolation policy that this server applies to {@code tree}. */
+    public IsolationPolicy policyOf(DataTree tree) {
+        return access.policyOf(tree);
+    }
+
+    /** Whether a client with {@code identities} could read a znode at {@code path} that has {@code acl}. */
+    public boolean permitsReading(IsolationPolicy policy, String path, List<Acl> acl, List<Id> identities) {
+        return access.permitsReading(policy, path, acl, identities);
+    }
+
+    /** Whether {@code identities} belong to an administrator. With isolation, the root's ACL does not count, because clients may change it. */
+    public boolean isAdministrator(IsolationPolicy policy, List<Acl> rootAcl, List<Id> identities) {
+        return policy.isOn() ? AccessControl.isAdministrator(policy, identities) : isAdministrator(rootAcl, identities);
     }
 
     /** Whether {@code identities} include the super user, or {@code acl} grants them all permissions through entries other than world. */

@@ -34,14 +34,20 @@ public final class ClientAuthenticator {
 
     private final AuthenticationRules rules;
     private final ClientConnections connections;
+    private final Revocations revocations;
     private final Authentication authentication;
     private final EffectSink out;
     private final ClientOutput output;
 
     public ClientAuthenticator(
-            AuthenticationRules rules, ClientConnections connections, EffectSink out, ClientOutput output) {
+            AuthenticationRules rules,
+            ClientConnections connections,
+            Revocations revocations,
+            EffectSink out,
+            ClientOutput output) {
         this.rules = rules;
         this.connections = connections;
+        this.revocations = revocations;
         this.authentication = new Authentication(rules);
         this.out = out;
         this.output = output;
@@ -161,7 +167,12 @@ public final class ClientAuthenticator {
     }
 
     private void accept(Now now, QueuedRequest request, @Nullable Bytes answer, List<Id> gained) {
-        if (!connections.addIdentities(now, request.link(), gained)) {
+        if (revocations.covers(gained)) {
+            Response token = request.opcode() == OpCode.SASL ? new Response.SaslToken(null) : null;
+            output.answer(now, request, new Reply(request.xid(), 0, ErrorCode.AUTH_FAILED, token));
+            revocations.refuse(now, request.link(), gained);
+            return;
+        } else if (!connections.addIdentities(now, request.link(), gained)) {
             return;
         }
         Response body = request.opcode() == OpCode.SASL ? new Response.SaslToken(answer) : null;

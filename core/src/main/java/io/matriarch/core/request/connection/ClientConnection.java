@@ -11,9 +11,9 @@ import io.matriarch.core.request.flow.RequestBacklog;
 import io.matriarch.core.request.keeper.KeeperClientDetector;
 import io.matriarch.core.request.read.LinearizableReads;
 import io.matriarch.core.request.read.ReadWork;
+import io.matriarch.core.session.SessionPasswords;
 import io.matriarch.wire.client.ConnectRequest;
 import io.matriarch.wire.client.ConnectResponse;
-import io.matriarch.wire.client.SessionPassword;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,7 +67,7 @@ public final class ClientConnection {
     ClientConnection(Now now, Event.ClientLinkUp client, RequestBacklog backlog, boolean hasLinearizableReads) {
         this.id = client.link();
         this.address = client.address();
-        this.identities = new ClientIdentities(address, client.identities());
+        this.identities = new ClientIdentities(address, client.identities(), client.issuedSeconds());
         this.requests = new RequestQueue(id, backlog);
         this.output = new ConnectionOutput(id);
         this.traffic = new ConnectionTraffic(now);
@@ -103,12 +103,11 @@ public final class ClientConnection {
     }
 
     /** Completes the handshake, and returns its response. */
-    ConnectResponse establish(Now now) {
+    ConnectResponse establish(Now now, SessionPasswords passwords) {
         phase = Phase.ESTABLISHED;
         timers.heard(now);
         timers.startWaiting(now);
-        return new ConnectResponse(
-                timeoutMillis, sessionId, SessionPassword.of(sessionId), hasReadOnlyField, isReadOnly);
+        return new ConnectResponse(timeoutMillis, sessionId, passwords.of(sessionId), hasReadOnlyField, isReadOnly);
     }
 
     ConnectResponse expiredResponse() {

@@ -52,12 +52,13 @@ public final class ClientConnections {
         this.sessionLog = new SessionLog(out);
     }
 
-    public void add(Now now, Event.ClientLinkUp client, boolean hasLinearizableReads) {
+    public ClientConnection add(Now now, Event.ClientLinkUp client, boolean hasLinearizableReads) {
         ClientConnection link = new ClientConnection(now, client, admission.backlog(), hasLinearizableReads);
         link.identities().deduplicate(lastIdentities);
         lastIdentities = link.identities().list();
         links.putLong(link.id().value(), link);
         window.memory().setConnections(links.size());
+        return link;
     }
 
     public @Nullable ClientConnection get(LinkId id) {

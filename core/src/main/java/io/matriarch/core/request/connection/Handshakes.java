@@ -4,15 +4,16 @@ import io.matriarch.core.database.Database;
 import io.matriarch.core.port.Now;
 import io.matriarch.core.request.ClientServiceConfig;
 import io.matriarch.core.request.WriteRequest;
+import io.matriarch.core.request.acl.AccessControl;
 import io.matriarch.core.request.connection.RefusalLog.Cause;
 import io.matriarch.core.request.keeper.KeeperHandshakes;
+import io.matriarch.core.session.SessionPasswords;
 import io.matriarch.core.tree.LeaseWait;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.client.ConnectRequest;
 import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.client.Request;
-import io.matriarch.wire.client.SessionPassword;
 import io.matriarch.wire.text.Hex;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -106,13 +107,27 @@ public final class Handshakes {
             // Without a quorum it is unknown whether the session is alive, so do not report it as expired.
             connections.refuse(
                     now, link, Cause.NO_QUORUM, "there is no quorum to resume session " + Hex.of(request.sessionId()));
-        } else if (SessionPassword.matches(request.sessionId(), request.passwd())) {
-            link.bind(request.sessionId());
+        } else {
+            verify(now, link, request.sessionId(), request.passwd());
+        }
+    }
+
+    /** Deviation: ZooKeeper closes the session's current connection before it checks the password (CLIENT-23). */
+    private void verify(Now now, ClientConnection link, long sessionId, @Nullable Bytes password) {
+        SessionPasswords.Match match = config.passwords().verify(sessionId, password);
+        if (match == SessionPasswords.Match.VALID) {
+            link.bind(sessionId);
             deferred.resumed(now);
             resume(now, link);
+            return;
+        }
+        String reason = "wrong session password for " + Hex.of(sessionId) + " from "
+                + AccessControl.of(config.znodes()).describe(link.identities().list());
+        if (match == SessionPasswords.Match.FOREIGN && database.tree().hasSession(sessionId)) {
+            // The secrets are changing. Without a response, the client keeps its session and tries the next server.
+            connections.refuse(now, link, Cause.FOREIGN_PASSWORD, reason);
         } else {
-            // Deviation: ZooKeeper closes the session's current connection before it checks the password (CLIENT-23).
-            reject(now, link, Cause.WRONG_PASSWORD, "wrong session password for " + Hex.of(request.sessionId()));
+            reject(now, link, Cause.WRONG_PASSWORD, reason);
         }
     }
 
@@ -265,7 +280,7 @@ public final class Handshakes {
     }
 
     private void accept(Now now, ClientConnection link) {
-        output.send(link, link.establish(now));
+        output.send(link, link.establish(now, config.passwords()));
         connections.closeOf(link.sessionId(), link, "connection");
         connections.established(link);
         sessions.recordActivity(now, link.sessionId(), link.timeoutMillis());

@@ -25,6 +25,9 @@ public final class RefusalLog {
         NO_QUORUM("start more servers"),
         EXPIRED("the client must open a new session"),
         WRONG_PASSWORD("the client must open a new session"),
+        FOREIGN_PASSWORD(
+                "if the session is the client's own, give all servers the same secrets in matriarch.session.secretFile"),
+        REVOKED("give the client new credentials, or stop it"),
         MALFORMED("check that the client uses ZooKeeper's protocol"),
         KEEPER_FRAMING("remove that setting from the <zookeeper> section of the ClickHouse configuration"),
         LOCAL_SESSIONS("close unused sessions, or increase the heap"),

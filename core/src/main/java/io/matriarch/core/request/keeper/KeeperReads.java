@@ -212,7 +212,7 @@ public final class KeeperReads {
 
     private Reply check(KeeperRequest check) {
         Znode node = tree.find(check.path());
-        if (node != null && !standard.isReadable(node)) {
+        if (standard.whyNotReadable(check.path(), node) == ErrorCode.NO_AUTH) {
             return failed(ErrorCode.NO_AUTH);
         }
         return failed(KeeperChecks.evaluate(check, node == null ? null : node.stat()));
@@ -231,8 +231,9 @@ public final class KeeperReads {
 
     private Reply listWithData(KeeperRequest.ListWithData list) {
         Znode parent = tree.find(list.path());
-        if (parent == null || !standard.isReadable(parent)) {
-            return failed(parent == null ? ErrorCode.NO_NODE : ErrorCode.NO_AUTH);
+        int refused = standard.whyNotReadable(list.path(), parent);
+        if (parent == null || refused != ErrorCode.OK) {
+            return failed(refused);
         }
         int index = results == null ? 0 : results.size();
         KeeperListings.Children children = listings().children(parent, list, () -> deny(list, index));
@@ -241,8 +242,9 @@ public final class KeeperReads {
 
     private Reply listRecursive(KeeperRequest.ListRecursive list) {
         Znode root = tree.find(list.path());
-        if (root == null || !standard.isReadable(root)) {
-            return failed(root == null ? ErrorCode.NO_NODE : ErrorCode.NO_AUTH);
+        int refused = standard.whyNotReadable(list.path(), root);
+        if (root == null || refused != ErrorCode.OK) {
+            return failed(refused);
         }
         return done(new KeeperResponse.Descendants(listings().descendants(root, list.limit())));
     }

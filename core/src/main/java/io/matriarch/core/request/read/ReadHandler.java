@@ -1,6 +1,7 @@
 package io.matriarch.core.request.read;
 
 import io.matriarch.core.database.Database;
+import io.matriarch.core.isolation.IsolationPolicy;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.request.WorkBudget;
 import io.matriarch.core.request.acl.AccessControl;
@@ -10,7 +11,6 @@ import io.matriarch.core.tree.TreeView;
 import io.matriarch.core.tree.Znode;
 import io.matriarch.core.watch.WatchKind;
 import io.matriarch.core.watch.WatchTable;
-import io.matriarch.wire.Acl;
 import io.matriarch.wire.EncodedStrings;
 import io.matriarch.wire.Id;
 import io.matriarch.wire.JuteWriter;
@@ -47,6 +47,7 @@ public final class ReadHandler {
     private final long sessionId;
     private final List<Id> identities;
     private final AccessControl access;
+    private final IsolationPolicy policy;
     private final ReadWork work;
 
     /** Creates a handler that checks permissions against the identities that the client had when its request arrived. */
@@ -64,6 +65,7 @@ public final class ReadHandler {
         this.sessionId = sessionId;
         this.identities = identities;
         this.access = access;
+        this.policy = access.policyOf(tree);
     }
 
     /** An error code or a response body. Both are absent for a successful operation without a body. */
@@ -105,7 +107,9 @@ public final class ReadHandler {
             return exists(r);
         } else if (request instanceof Request.GetChildren r) {
             Znode parent = partiallyListed(r.path(), tree);
-            return parent == null ? getChildren(r, r.watch()) : firstChildren(parent, r.withStat());
+            return parent == null || !reaches(r.path(), Permission.READ)
+                    ? getChildren(r, r.watch())
+                    : firstChildren(parent, r.withStat());
         } else if (request instanceof Request.GetAcl r) {
             return getAcl(r.path());
         } else if (request instanceof Request.AddWatch r) {
@@ -131,15 +135,21 @@ public final class ReadHandler {
     // --- znodes --------------------------------------------------------------------------------------------------
 
     public boolean isReadable(Znode node) {
-        return access.permitsReading(node.acl(), identities);
+        // Only a policy needs the path, which takes time to build.
+        return whyNotReadable(policy.isOn() ? node.path() : "", node) == ErrorCode.OK;
     }
 
-    /** Returns the error code for reading {@code node}, or 0 if the read is allowed. */
-    private int whyNotReadable(@Nullable Znode node) {
-        if (node == null) {
-            return ErrorCode.NO_NODE;
-        }
-        return isReadable(node) ? ErrorCode.OK : ErrorCode.NO_AUTH;
+    /** Returns the error code for reading {@code node}, which is what the tree has at {@code path}, or 0 if the read is allowed. */
+    public int whyNotReadable(String path, @Nullable Znode node) {
+        return whyNot(Permission.READ, path, node);
+    }
+
+    private int whyNot(int permission, String path, @Nullable Znode node) {
+        return access.check(policy, path, node == null ? null : node.acl(), permission, identities);
+    }
+
+    private boolean reaches(String path, int permissions) {
+        return access.reaches(policy, path, permissions, identities);
     }
 
     @SuppressWarnings("NullAway") // predates the check
@@ -149,7 +159,7 @@ public final class ReadHandler {
             return failed(ErrorCode.BAD_ARGUMENTS);
         }
         Znode node = tree.find(path);
-        int refused = whyNotReadable(node);
+        int refused = whyNotReadable(path, node);
         if (request.watch() && refused != ErrorCode.NO_AUTH) {
             watches.add(link, path, WatchKind.DATA);
         }
@@ -159,7 +169,7 @@ public final class ReadHandler {
     @SuppressWarnings("NullAway") // predates the check
     private Outcome getData(String path, boolean watch) {
         Znode node = tree.find(path);
-        int refused = whyNotReadable(node);
+        int refused = whyNotReadable(path, node);
         if (refused != ErrorCode.OK) {
             return failed(refused);
         }
@@ -172,7 +182,7 @@ public final class ReadHandler {
     @SuppressWarnings("NullAway") // predates the check
     private Outcome getChildren(Request.GetChildren request, boolean watch) {
         Znode node = tree.find(request.path());
-        int refused = whyNotReadable(node);
+        int refused = whyNotReadable(request.path(), node);
         if (refused != ErrorCode.OK) {
             return failed(refused);
         }
@@ -220,7 +230,7 @@ public final class ReadHandler {
     }
 
     private Outcome firstChildren(Znode parent, boolean withStat) {
-        int refused = whyNotReadable(parent);
+        int refused = whyNotReadable(parent.path(), parent);
         if (refused != ErrorCode.OK) {
             return failed(refused);
         }
@@ -243,33 +253,41 @@ public final class ReadHandler {
     private Outcome getAcl(String path) {
         Znode node = tree.find(path);
         if (node == null) {
-            return failed(ErrorCode.NO_NODE);
+            return failed(whyNot(Permission.READ | Permission.ADMIN, path, null));
         }
-        List<Acl> acl = node.acl();
-        if (access.permits(acl, Permission.ADMIN, identities)) {
-            return done(new Response.AclList(acl, node.stat()));
+        if (whyNot(Permission.ADMIN, path, node) == ErrorCode.OK) {
+            return done(new Response.AclList(node.acl(), node.stat()));
         }
-        return access.permitsReading(acl, identities)
-                ? done(new Response.AclList(AccessControl.redacted(acl), node.stat()))
+        return whyNotReadable(path, node) == ErrorCode.OK
+                ? done(new Response.AclList(AccessControl.redacted(node.acl()), node.stat()))
                 : failed(ErrorCode.NO_AUTH);
     }
 
     @SuppressWarnings("NullAway") // predates the check
     private Outcome getAllChildrenNumber(String path) {
         Znode node = tree.find(path);
-        int refused = whyNotReadable(node);
+        int refused = whyNotReadable(path, node);
         if (refused != ErrorCode.OK) {
             return failed(refused);
         }
         int[] count = {0};
-        work.sliced().visitBelow(node, true, descendant -> {
-            count[0]++;
-            return 0;
-        });
+        countBelow(node, path, count);
         work.sliced()
                 .finishWith(started ->
                         new Reply(started.xid(), started.zxid(), ErrorCode.OK, new Response.ChildCount(count[0])));
         return DONE;
+    }
+
+    /** Counts the descendants of a znode, except those in private subtrees that the client cannot read. */
+    private void countBelow(Znode parent, String path, int[] count) {
+        boolean isUniform = !policy.hasPrivateBelow(path);
+        work.sliced().visitBelow(parent, isUniform, node -> {
+            count[0]++;
+            if (!isUniform && reaches(node.path(), Permission.READ)) {
+                countBelow(node, node.path(), count);
+            }
+            return 0;
+        });
     }
 
     private Outcome multiRead(Request.MultiRead request) {
@@ -299,12 +317,15 @@ public final class ReadHandler {
 
     // --- session -------------------------------------------------------------------------------------------------
 
-    /** Returns the session's ephemeral znodes. The prefix is matched as a string, not by path components. */
+    /**
+     * Returns the session's ephemeral znodes. The prefix is matched as a string, not by path components. The policy applies, because a
+     * witness resumes the sessions of others.
+     */
     private List<String> ephemerals(@Nullable String prefix) {
         EncodedStrings paths = new EncodedStrings();
         work.sliced().visit(tree.ephemeralNodes(sessionId).iterator(), addingTo(paths, node -> {
             String path = node.path();
-            return prefix == null || path.startsWith(prefix) ? path : null;
+            return (prefix == null || path.startsWith(prefix)) && reaches(path, Permission.ALL) ? path : null;
         }));
         return paths;
     }

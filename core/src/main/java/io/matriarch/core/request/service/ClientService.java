@@ -26,6 +26,7 @@ import io.matriarch.core.request.connection.Evictions;
 import io.matriarch.core.request.connection.Handshakes;
 import io.matriarch.core.request.connection.OrphanedWrites;
 import io.matriarch.core.request.connection.RequestAdmission;
+import io.matriarch.core.request.connection.Revocations;
 import io.matriarch.core.request.connection.ServingState;
 import io.matriarch.core.request.connection.WriterReports;
 import io.matriarch.core.request.flow.OutputMemory;
@@ -66,6 +67,7 @@ public final class ClientService {
     private final ServiceTimer timer;
 
     private final ClientServiceConfig config;
+    private final Database database;
     private final ServingState serving = new ServingState();
     private final ClientConnections connections;
     private final ClientSessions sessions;
@@ -78,6 +80,7 @@ public final class ClientService {
     /** Creates a service that is not serving yet. */
     public ClientService(ClientServiceConfig config, Database database, EffectSink out) {
         this.config = config;
+        this.database = database;
         access = AccessControl.of(config.znodes());
         keeper = new KeeperService(config, serving::upstream, out);
         WatchTable watches = new WatchTable(this::fired);
@@ -96,9 +99,11 @@ public final class ClientService {
         sessions = new ClientSessions(config, database, out);
         connections = new ClientConnections(watches, orphans, admission, window, overload, out);
         blocked = new BlockedSessions(sessions, connections);
+        Revocations revocations = new Revocations(access, database, connections, out);
         Handshakes handshakes =
                 new Handshakes(serving, connections, sessions, blocked, config, database, orphans, output);
-        ClientAuthenticator authenticator = new ClientAuthenticator(config.authentication(), connections, out, output);
+        ClientAuthenticator authenticator =
+                new ClientAuthenticator(config.authentication(), connections, revocations, out, output);
         ConnectionTimeouts timeouts = new ConnectionTimeouts(config, serving, connections, sessions, overload, out);
         Evictions evictions = new Evictions(connections, sessions, serving, watches, window);
         ClientMemory memory = new ClientMemory(database, connections, watches, window, evictions);
@@ -133,9 +138,19 @@ public final class ClientService {
 
         // Entry points.
         events = new ConnectionEvents(
-                serving, connections, sessions, blocked, authenticator, timeouts, output, intake, deferred, memory);
+                serving,
+                connections,
+                sessions,
+                blocked,
+                authenticator,
+                revocations,
+                timeouts,
+                output,
+                intake,
+                deferred,
+                memory);
         upstreamEvents = new UpstreamEvents(
-                database, audit, outcomes, handshakes, forwarder, responder, intake, outputMemory, memory);
+                database, audit, revocations, outcomes, handshakes, forwarder, responder, intake, outputMemory, memory);
         transitions = new ServingTransitions(
                 serving, connections, sessions, handshakes, orphans, keeper, forwarder, intake, memory, out);
         timer = new ServiceTimer(connections, sessions, handshakes, timeouts, intake, deferred, memory, evictions);
@@ -281,7 +296,12 @@ public final class ClientService {
     /** Sends a watch event, unless the client lacks READ permission (CLIENT-13.4). */
     private void fired(LinkId id, WatchEvent event, List<Acl> acl, long zxid) {
         ClientConnection link = connections.get(id);
-        if (link != null && access.permitsReading(acl, link.identities().list())) {
+        if (link != null
+                && access.permitsReading(
+                        access.policyOf(database.tree()),
+                        event.path(),
+                        acl,
+                        link.identities().list())) {
             output.send(link, Reply.notification(zxid, event));
             if (zxid > 0) {
                 link.requests().notified(event);

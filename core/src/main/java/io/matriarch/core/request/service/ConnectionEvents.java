@@ -11,6 +11,7 @@ import io.matriarch.core.request.connection.ClientMemory;
 import io.matriarch.core.request.connection.ClientOutput;
 import io.matriarch.core.request.connection.ClientSessions;
 import io.matriarch.core.request.connection.ConnectionTimeouts;
+import io.matriarch.core.request.connection.Revocations;
 import io.matriarch.core.request.connection.ServingState;
 import io.matriarch.wire.Bytes;
 
@@ -21,6 +22,7 @@ final class ConnectionEvents {
     private final ClientSessions sessions;
     private final BlockedSessions blocked;
     private final ClientAuthenticator authenticator;
+    private final Revocations revocations;
     private final ConnectionTimeouts timeouts;
     private final ClientOutput output;
     private final FrameIntake intake;
@@ -33,6 +35,7 @@ final class ConnectionEvents {
             ClientSessions sessions,
             BlockedSessions blocked,
             ClientAuthenticator authenticator,
+            Revocations revocations,
             ConnectionTimeouts timeouts,
             ClientOutput output,
             FrameIntake intake,
@@ -43,6 +46,7 @@ final class ConnectionEvents {
         this.sessions = sessions;
         this.blocked = blocked;
         this.authenticator = authenticator;
+        this.revocations = revocations;
         this.timeouts = timeouts;
         this.output = output;
         this.intake = intake;
@@ -75,7 +79,7 @@ final class ConnectionEvents {
             timeouts.scheduleScan(now);
         }
         deferred.start(now);
-        connections.add(now, client, sessions.rules().hasLinearizableReads());
+        revocations.check(now, connections.add(now, client, sessions.rules().hasLinearizableReads()));
     }
 
     void clientFrame(Now now, LinkId id, Bytes frame) {

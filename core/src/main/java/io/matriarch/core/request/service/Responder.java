@@ -20,6 +20,7 @@ import io.matriarch.core.request.read.SlicedRead;
 import io.matriarch.core.tree.TxnResult;
 import io.matriarch.core.watch.WatchRestore;
 import io.matriarch.core.watch.WatchTable;
+import io.matriarch.wire.Permission;
 import io.matriarch.wire.client.ErrorCode;
 import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.client.Reply;
@@ -28,6 +29,7 @@ import io.matriarch.wire.client.Response;
 import io.matriarch.wire.text.Hex;
 import io.matriarch.wire.txn.Txn;
 import java.util.Objects;
+import java.util.function.Predicate;
 
 /** Answers the requests of each connection in order (CLIENT-16). A read is executed when all earlier requests have been answered. */
 final class Responder {
@@ -106,10 +108,12 @@ final class Responder {
         if (reply == null && request.opcode() == OpCode.CLOSE_SESSION) {
             reply = new Reply(request.xid(), lastApplied(), ErrorCode.OK, null);
         } else if (reply == null && request.request() instanceof Request.SetWatches set) {
+            Predicate<String> isReachable = path ->
+                    access.reaches(access.policyOf(database.tree()), path, Permission.READ, request.identities());
             request.link()
                     .requests()
                     .beginSetWatches(
-                            request, new WatchRestore(watches, request.link().id(), set));
+                            request, new WatchRestore(watches, request.link().id(), set, isReachable));
             request.link().requests().continueSetWatches(now, database.tree(), output);
             return;
         } else if (reply == null) {

@@ -5,6 +5,7 @@ import io.matriarch.core.port.Now;
 import io.matriarch.core.request.connection.ClientMemory;
 import io.matriarch.core.request.connection.Handshakes;
 import io.matriarch.core.request.connection.QueuedRequest;
+import io.matriarch.core.request.connection.Revocations;
 import io.matriarch.core.request.flow.OutputMemory;
 import io.matriarch.core.tree.TreeListener;
 import io.matriarch.core.tree.TxnResult;
@@ -17,6 +18,7 @@ import io.matriarch.wire.txn.Txn;
 final class UpstreamEvents implements Database.Listener {
     private final Database database;
     private final AuditTrail audit;
+    private final Revocations revocations;
     private final TransactionOutcomes outcomes;
     private final Handshakes handshakes;
     private final RequestForwarder forwarder;
@@ -28,6 +30,7 @@ final class UpstreamEvents implements Database.Listener {
     UpstreamEvents(
             Database database,
             AuditTrail audit,
+            Revocations revocations,
             TransactionOutcomes outcomes,
             Handshakes handshakes,
             RequestForwarder forwarder,
@@ -37,6 +40,7 @@ final class UpstreamEvents implements Database.Listener {
             ClientMemory memory) {
         this.database = database;
         this.audit = audit;
+        this.revocations = revocations;
         this.outcomes = outcomes;
         this.handshakes = handshakes;
         this.forwarder = forwarder;
@@ -55,6 +59,7 @@ final class UpstreamEvents implements Database.Listener {
     public void applied(Now now, Txn txn, TxnResult result) {
         outputMemory.refresh();
         audit.applied(txn, result);
+        revocations.treeChanged(now);
         intake.takeHeldIfOpen(now, outcomes.of(now, txn, result));
         memory.enforce(now);
     }
@@ -62,6 +67,7 @@ final class UpstreamEvents implements Database.Listener {
     @Override
     public void replaced(Now now) {
         outcomes.treeReplaced();
+        revocations.treeChanged(now);
         forwarder.forgetSyncs();
         database.tree().setReleaseListener(outputMemory.shared()::released);
     }

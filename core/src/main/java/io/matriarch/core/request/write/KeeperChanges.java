@@ -2,7 +2,6 @@ package io.matriarch.core.request.write;
 
 import static io.matriarch.core.request.write.ZnodeChanges.failed;
 
-import io.matriarch.core.request.acl.AccessControl;
 import io.matriarch.core.request.keeper.KeeperChecks;
 import io.matriarch.core.request.write.ZnodeChanges.Call;
 import io.matriarch.wire.Permission;
@@ -34,7 +33,6 @@ final class KeeperChanges {
 
     private final PendingTree pending;
     private final ZnodeChanges znodes;
-    private final AccessControl access;
     private final TxnLimit limit;
     private final RemovalLimits removalLimits;
     private final long maxRemovals;
@@ -50,14 +48,12 @@ final class KeeperChanges {
     KeeperChanges(
             PendingTree pending,
             ZnodeChanges znodes,
-            AccessControl access,
             TxnLimit limit,
             RemovalLimits removalLimits,
             long maxRemovals,
             Call call) {
         this.pending = pending;
         this.znodes = znodes;
-        this.access = access;
         this.limit = limit;
         this.removalLimits = removalLimits;
         this.maxRemovals = maxRemovals;
@@ -157,7 +153,7 @@ final class KeeperChanges {
         long bytes = usedBytes + Integer.BYTES + delete(root).sizeBytes();
         for (int i = 0; i < subtree.size(); i++) {
             PendingNode node = subtree.get(i);
-            if (!access.permits(node.acl, Permission.DELETE, call.identities())) {
+            if (znodes.whyNotAccess(node.path, node, Permission.DELETE, call) != ErrorCode.OK) {
                 return failed(ErrorCode.NO_AUTH);
             }
             // The lower bound of the children's size keeps a long path from being copied thousands of times.

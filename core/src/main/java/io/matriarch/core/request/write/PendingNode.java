@@ -1,5 +1,6 @@
 package io.matriarch.core.request.write;
 
+import io.matriarch.core.isolation.IsolationPolicy;
 import io.matriarch.core.request.ZnodeConfig;
 import io.matriarch.core.tree.HeapEstimate;
 import io.matriarch.core.tree.NodeOwner;
@@ -47,6 +48,9 @@ final class PendingNode {
 
     /** The digest, computed when the znode is added to the pending tree; 0 if the znode does not exist. */
     long digest;
+
+    /** Set on first use, and only for the znode of the isolation policy. */
+    private @Nullable IsolationPolicy policy;
 
     private PendingNode(String path, long zxid, List<Acl> acl) {
         this.path = path;
@@ -170,6 +174,12 @@ final class PendingNode {
 
     private boolean isModified() {
         return (version | aversion | createdChildren | childCount) != 0;
+    }
+
+    /** Parses the data as the isolation policy. */
+    IsolationPolicy asPolicy() {
+        policy = policy == null ? IsolationPolicy.parse(data) : policy;
+        return policy;
     }
 
     int dataLength() {

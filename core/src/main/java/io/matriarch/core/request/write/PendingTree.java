@@ -1,5 +1,6 @@
 package io.matriarch.core.request.write;
 
+import io.matriarch.core.isolation.IsolationPolicy;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.HeapEstimate;
 import io.matriarch.core.tree.NodeDigest;
@@ -67,6 +68,12 @@ final class PendingTree {
         }
         Znode applied = remaining(key);
         return applied == null ? null : closing.stateOf(key, applied);
+    }
+
+    /** Returns the isolation policy that the tree will have. */
+    IsolationPolicy isolation() {
+        PendingNode node = changed.get(IsolationPolicy.PATH);
+        return node == null ? tree.isolation() : node.asPolicy();
     }
 
     /** Returns the applied znode, unless a pending closeSession deletes it. */

@@ -8,7 +8,6 @@ import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.request.WriteRequest;
 import io.matriarch.core.request.ZnodeConfig;
-import io.matriarch.core.request.acl.AccessControl;
 import io.matriarch.core.request.write.ZnodeChanges.Call;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.Quotas;
@@ -61,7 +60,6 @@ public final class TxnPreparation {
     private final ZnodeChanges znodes;
     private final TxnLimit limit;
     private final boolean hasKeeper;
-    private final AccessControl access;
     private final MembershipChange membership;
     private final ArrayDeque<SessionChange> sessionChanges = new ArrayDeque<>();
     private final Map<Long, SessionChange> changedSessions = new HashMap<>();
@@ -100,7 +98,6 @@ public final class TxnPreparation {
         this.membership = membership;
         this.limit = limit;
         this.hasKeeper = config.hasKeeper();
-        this.access = AccessControl.of(config);
         this.pending = new PendingTree(tree, isDigesting);
         this.quotas = new QuotaChecks(tree, config.enforcesQuotas());
         this.znodes = new ZnodeChanges(pending, this::isAlive, config, quotas, limit);
@@ -240,7 +237,7 @@ public final class TxnPreparation {
     }
 
     private KeeperChanges keeperChanges(Call call) {
-        return new KeeperChanges(pending, znodes, access, limit, removalLimits, admission.maxRemovals(), call);
+        return new KeeperChanges(pending, znodes, limit, removalLimits, admission.maxRemovals(), call);
     }
 
     private static boolean isPartOnly(Request request) {

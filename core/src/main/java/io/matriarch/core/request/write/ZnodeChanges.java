@@ -1,11 +1,13 @@
 package io.matriarch.core.request.write;
 
+import io.matriarch.core.isolation.IsolationPolicy;
 import io.matriarch.core.request.ZnodeConfig;
 import io.matriarch.core.request.acl.AccessControl;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.NodeOwner;
 import io.matriarch.core.tree.SequenceCounters;
 import io.matriarch.wire.Acl;
+import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Id;
 import io.matriarch.wire.Permission;
 import io.matriarch.wire.ZnodePath;
@@ -101,16 +103,21 @@ final class ZnodeChanges {
         if (acl == null) {
             return failed(ErrorCode.INVALID_ACL);
         }
-        PendingNode parent = pending.find(given.substring(0, slash));
-        if (parent == null) {
-            return failed(ErrorCode.NO_NODE);
-        }
-        if (!access.permits(parent.acl, Permission.CREATE, call.identities)) {
-            return failed(ErrorCode.NO_AUTH);
+        String parentPath = given.substring(0, slash);
+        PendingNode parent = pending.find(parentPath);
+        refused = whyNotAccess(parentPath, parent, Permission.CREATE, call);
+        if (parent == null || refused != ErrorCode.OK) {
+            return failed(refused);
         }
         boolean isSequential = (request.flags() & SEQUENTIAL) != 0;
         String path = isSequential ? given + sequence(parent.createdChildren) : given;
         if (!ZnodePath.isValid(path) || (config.hasKeeper() && KeeperFlag.isVirtualPath(path))) {
+            return failed(ErrorCode.BAD_ARGUMENTS);
+        }
+        if (!access.reaches(policy(), path, Permission.CREATE, call.identities)) {
+            return failed(ErrorCode.NO_AUTH);
+        }
+        if (isInvalidPolicy(path, request.data()) || (isPolicy(path) && request.flags() != 0)) {
             return failed(ErrorCode.BAD_ARGUMENTS);
         }
         if (pending.find(path) != null || (isSequential && isExhausted(parent))) {
@@ -190,11 +197,11 @@ final class ZnodeChanges {
         if (slash < 0 || path.indexOf('\0') >= 0 || isReserved(path)) {
             return ErrorCode.BAD_ARGUMENTS;
         }
-        PendingNode parent = pending.find(path.substring(0, slash));
-        if (parent == null) {
-            return ErrorCode.NO_NODE;
+        if (!access.reaches(policy(), path, Permission.DELETE, call.identities)) {
+            return ErrorCode.NO_AUTH;
         }
-        return access.permits(parent.acl, Permission.DELETE, call.identities) ? ErrorCode.OK : ErrorCode.NO_AUTH;
+        String parent = path.substring(0, slash);
+        return whyNotAccess(parent, pending.find(parent), Permission.DELETE, call);
     }
 
     private TxnBody delete(Request.Delete request, Call call) {
@@ -257,9 +264,12 @@ final class ZnodeChanges {
             return failed(ErrorCode.BAD_ARGUMENTS);
         }
         PendingNode node = pending.find(request.path());
-        int refused = whyNotAccess(node, Permission.WRITE, call);
+        int refused = whyNotAccess(request.path(), node, Permission.WRITE, call);
         if (refused != ErrorCode.OK) {
             return failed(refused);
+        }
+        if (isInvalidPolicy(request.path(), request.data())) {
+            return failed(ErrorCode.BAD_ARGUMENTS);
         }
         if (!quotas.admitData(request.path(), node.data, request.data())) {
             return failed(ErrorCode.QUOTA_EXCEEDED);
@@ -313,14 +323,28 @@ final class ZnodeChanges {
 
     /** Checks path, existence and permission, the first checks of every operation except create and delete (CLIENT-6.3). */
     int whyNotChange(String path, int permission, Call call) {
-        return ZnodePath.isValid(path) ? whyNotAccess(pending.find(path), permission, call) : ErrorCode.BAD_ARGUMENTS;
+        return ZnodePath.isValid(path)
+                ? whyNotAccess(path, pending.find(path), permission, call)
+                : ErrorCode.BAD_ARGUMENTS;
     }
 
-    private int whyNotAccess(@Nullable PendingNode node, int permission, Call call) {
-        if (node == null) {
-            return ErrorCode.NO_NODE;
-        }
-        return access.permits(node.acl, permission, call.identities) ? ErrorCode.OK : ErrorCode.NO_AUTH;
+    /** Checks a permission on {@code node}, which is what the pending tree has at {@code path}. */
+    int whyNotAccess(String path, @Nullable PendingNode node, int permission, Call call) {
+        return access.check(policy(), path, node == null ? null : node.acl, permission, call.identities);
+    }
+
+    /** Like an ACL, a change of the policy applies to later writes before it is committed. */
+    private IsolationPolicy policy() {
+        return access.isolates() ? pending.isolation() : IsolationPolicy.OFF;
+    }
+
+    private boolean isPolicy(String path) {
+        return access.isolates() && path.equals(IsolationPolicy.PATH);
+    }
+
+    /** A mistyped line would leave a subtree open, or a certificate valid. */
+    private boolean isInvalidPolicy(String path, @Nullable Bytes data) {
+        return isPolicy(path) && !access.isValid(IsolationPolicy.parse(data));
     }
 
     private static boolean isOther(int expected, int actual) {

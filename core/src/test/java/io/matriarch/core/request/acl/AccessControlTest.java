@@ -81,7 +81,7 @@ class AccessControlTest {
     void aCertificateSubjectIsAnIdentity() {
         Id subject = new Id("x509", "CN=pat,O=example");
         Event.ClientLinkUp client = new Event.ClientLinkUp(new LinkId(1), "10.1.2.3", List.of(subject));
-        List<Id> identities = new ClientIdentities(client.address(), client.identities()).list();
+        List<Id> identities = new ClientIdentities(client.address(), client.identities(), 0).list();
         assertThat(identities).containsExactly(IP, subject);
         AccessControl access = with(AclSchemes.DEFAULT.with("x509", id -> id.startsWith("CN=")));
         assertThat(access.fixUp(List.of(acl(31, "auth", "")), identities, Long.MAX_VALUE))

@@ -30,7 +30,7 @@ class ReadCostEstimatorTest {
     private static final KeeperRequest.Filter ALL = KeeperRequest.Filter.ALL;
 
     private final Server server = new Server(Server.CONFIG.withAccess(null, ZnodeConfig.DEFAULT.withKeeper(true)));
-    private final ClientIdentities identities = new ClientIdentities("10.0.0.1", List.of());
+    private final ClientIdentities identities = new ClientIdentities("10.0.0.1", List.of(), 0);
     private final OutputMemory memory = new OutputMemory(new HeapLedger(MemoryBudget.of(1 << 20, 0), () -> 0));
     private final TestClient client;
 

@@ -10,6 +10,7 @@ import io.matriarch.core.session.LocalSessions;
 import io.matriarch.core.session.SessionRules;
 import io.matriarch.core.zab.Limits;
 import io.matriarch.server.config.AuditKeys;
+import io.matriarch.server.config.IsolationKeys;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.config.SyncKeys;
 import io.matriarch.server.config.ZnodeKeys;
@@ -51,6 +52,7 @@ public final class CoreSetup {
                         config.maxSessionTimeoutMillis())
                 .withRules(config.clientAccess().rules(), config.znodes())
                 .withHandshakeMillis(config.floods().sessionlessTimeoutMillis())
+                .withPasswords(config.get(IsolationKeys.SESSION_SECRETS))
                 .withAudit(config.isAudited())
                 .withWriterReports(config.get(AuditKeys.SESSION_RECORD_SIZE) > 0)
                 .withBounds(ClientQueueLimits.DEFAULT

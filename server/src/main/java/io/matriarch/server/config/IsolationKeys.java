@@ -1,0 +1,57 @@
+package io.matriarch.server.config;
+
+import io.matriarch.core.request.AclChecks;
+import io.matriarch.core.session.SessionPasswords;
+import io.matriarch.server.config.Key.Feature;
+import io.matriarch.server.internal.Internal;
+
+/**
+ * The settings that protect applications from each other (ADR 21).
+ *
+ * @hidden
+ */
+@Internal
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that @hidden applies to classes
+public final class IsolationKeys {
+    static final Section SECTION = new Section("Security", Feature.ALWAYS);
+
+    static final Key<Boolean> ISOLATION = SECTION.bool("matriarch.isolation", false)
+            .protectiveIf(true)
+            .doc("If true, the server enforces the [private subtrees, roles and revocations](isolation.md) in"
+                    + " `/zookeeper/isolation`. Use the same value on all servers.")
+            .explain(
+                    "private subtrees, roles and revocations are enforced; use the same value on all servers",
+                    "only the ACL of each znode protects it");
+
+    public static final Key<SessionPasswords> SESSION_SECRETS = SECTION.key(
+                    "matriarch.session.secretFile", SecretFileSyntax.INSTANCE, SessionPasswords.DERIVABLE)
+            .protective()
+            .shownDefault("none")
+            .doc("This file has the [secrets for session passwords](isolation.md#session-passwords), one per line."
+                    + " Without it, anyone can derive a session's password from its id, as in ZooKeeper.")
+            .explain(Effect.SECRETS);
+
+    private IsolationKeys() {}
+
+    static AclChecks aclChecks(Settings settings) {
+        boolean isSkipped = settings.get(AuthenticationKeys.SKIP_ACL);
+        if (!settings.get(ISOLATION)) {
+            return isSkipped ? AclChecks.SKIPPED : AclChecks.ENFORCED;
+        } else if (isSkipped) {
+            settings.add(ISOLATION, "contradicts " + AuthenticationKeys.SKIP_ACL + "=yes; remove one of the two");
+        }
+        return AclChecks.ISOLATED;
+    }
+
+    private enum Effect implements Explanation {
+        SECRETS;
+
+        @Override
+        public String of(ServerConfig config, String name) {
+            var secrets = config.get(SESSION_SECRETS).fingerprints();
+            return secrets.contains(SessionPasswords.ZOOKEEPER)
+                    ? "passwords that anyone can derive are accepted; the secrets are " + String.join(", ", secrets)
+                    : "session passwords cannot be derived; the secrets are " + String.join(", ", secrets);
+        }
+    }
+}
