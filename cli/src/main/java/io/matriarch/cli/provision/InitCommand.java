@@ -128,7 +128,7 @@ public final class InitCommand extends ProvisionCommand {
                 altNames.stream().map(HostNames::parse).toList(),
                 settings,
                 validMillis);
-        EnsembleDirectory.create(root, Inventory.of(blueprint, names))
+        EnsembleDirectory.create(root, Inventory.of(blueprint.withIsolation(), names))
                 .forEach(warning -> report("Warning: " + warning));
         if (names.size() < 3) {
             report("Warning: an ensemble needs three servers to survive the failure of one.");

@@ -1,7 +1,10 @@
 package io.matriarch.cli.provision;
 
 import io.matriarch.admin.member.OperationException;
+import io.matriarch.core.isolation.IsolationPolicy;
+import io.matriarch.core.isolation.IsolationRule;
 import io.matriarch.wire.text.ShellWords;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import org.apache.zookeeper.CreateMode;
@@ -53,6 +56,24 @@ final class Subtrees {
                     path + " exists, and belongs to another user. Choose another --path, or hand it over in the"
                             + " administrator's shell first: setAcl -R " + ShellWords.quoted(path) + " "
                             + owner.getScheme() + ":" + owner.getId() + ":cdrwa");
+        }
+        byte[] line = (new IsolationRule.Owner(path, new io.matriarch.wire.Id(owner.getScheme(), owner.getId())).text()
+                        + "\n")
+                .getBytes(StandardCharsets.UTF_8);
+        Stat stat = client.exists(IsolationPolicy.PATH, false);
+        if (stat == null) {
+            client.create(
+                    IsolationPolicy.PATH,
+                    line,
+                    Arrays.asList(new ACL(ZooDefs.Perms.ALL, admin)),
+                    CreateMode.PERSISTENT);
+        } else {
+            String rules = new String(client.getData(IsolationPolicy.PATH, false, stat), StandardCharsets.UTF_8);
+            String added = new String(line, StandardCharsets.UTF_8);
+            if (!rules.contains(added)) {
+                client.setData(
+                        IsolationPolicy.PATH, (added + rules).getBytes(StandardCharsets.UTF_8), stat.getVersion());
+            }
         }
     }
 

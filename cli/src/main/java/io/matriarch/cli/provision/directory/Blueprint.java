@@ -4,6 +4,7 @@ import io.matriarch.admin.connection.Address;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +28,8 @@ public record Blueprint(
         List<String> altNames,
         List<String> settings,
         long validMillis) {
+    static final String ISOLATION = "matriarch.isolation";
+    static final String SECRET_FILE = "matriarch.session.secretFile";
 
     /** Throws IllegalArgumentException if a value is invalid. */
     public Blueprint {
@@ -58,6 +61,32 @@ public record Blueprint(
         if (path != null && !path.matches("/\\P{Cntrl}+")) {
             throw new IllegalArgumentException(option + " '" + path + "' must be an absolute path below /");
         }
+    }
+
+    /** Adds the settings that protect applications from each other, unless {@link #settings} has a value for them. */
+    public Blueprint withIsolation() {
+        List<String> all = Stream.concat(
+                        isolationSettings().stream().filter(line -> valueOf(line.split("=", 2)[0]) == null),
+                        settings.stream())
+                .toList();
+        return new Blueprint(
+                id, tls, clientPort, quorumPort, electionPort, adminPort, prefix, dataDir, altNames, all, validMillis);
+    }
+
+    List<String> isolationSettings() {
+        return List.of(
+                ISOLATION + "=true",
+                SECRET_FILE + "=" + configDirOn("{host}") + "/" + HostFiles.SECRETS,
+                "enforceQuota=true");
+    }
+
+    /** Returns the value that {@link #settings} has for {@code key}. */
+    public @Nullable String valueOf(String key) {
+        return settings.stream()
+                .filter(line -> line.startsWith(key + "="))
+                .reduce((first, second) -> second)
+                .map(line -> line.substring(key.length() + 1).strip())
+                .orElse(null);
     }
 
     /** Returns the empty string for the system's directories. */

@@ -9,9 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.security.SecureRandom;
 import java.util.Base64;
-import java.util.HexFormat;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -143,10 +141,7 @@ final class ClientFiles {
 
     private static void createPassword(Path directory, String name) throws IOException {
         if (!Files.exists(directory.resolve(PASSWORD))) {
-            byte[] secret = new byte[20];
-            new SecureRandom().nextBytes(secret);
-            PrivateFiles.write(
-                    directory.resolve(PASSWORD), name + ":" + HexFormat.of().formatHex(secret) + "\n");
+            PrivateFiles.write(directory.resolve(PASSWORD), name + ":" + PrivateFiles.randomHex(20) + "\n");
         }
     }
 }

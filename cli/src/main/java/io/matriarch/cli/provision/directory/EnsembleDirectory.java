@@ -60,6 +60,7 @@ public final class EnsembleDirectory implements Closeable {
             if (inventory.blueprint().tls()) {
                 new Certificates(draft).createAuthorities(inventory.generation());
             }
+            PrivateFiles.write(temporary.resolve(HostFiles.SECRETS), PrivateFiles.randomHex(32) + "\n");
             draft.save(inventory);
             Server first = inventory.members().get(0);
             List<String> warnings = new HostFiles(inventory, first).checkSettings(draft.of(first));
@@ -134,6 +135,10 @@ public final class EnsembleDirectory implements Closeable {
         }
         for (Server server : hosted()) {
             clients.writeLocal(of(server));
+            if (Files.exists(root.resolve(HostFiles.SECRETS))) {
+                PrivateFiles.write(
+                        of(server).resolve(HostFiles.SECRETS), PrivateFiles.read(root.resolve(HostFiles.SECRETS)));
+            }
             new HostFiles(inventory, server).write(of(server), adminIdentity().getId());
         }
     }

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 /** Writes one host's zoo.cfg and myid, and the script that installs them. */
 final class HostFiles {
     static final String KEY = "server.pem";
+    static final String SECRETS = "session-secrets";
     static final String CLIENT_TRUST = "client-ca.pem";
 
     private final Inventory inventory;
@@ -62,7 +63,7 @@ final class HostFiles {
 
     /** Reads the zoo.cfg in {@code directory} as a server would. Returns its warnings, or throws IllegalArgumentException. */
     List<String> checkSettings(Path directory) throws IOException {
-        if (blueprint.settings().isEmpty()) {
+        if (blueprint.isolationSettings().containsAll(blueprint.settings())) {
             return List.of();
         }
         Path file = directory.resolve("check.cfg");

@@ -9,9 +9,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
@@ -61,6 +63,13 @@ final class PrivateFiles {
 
     static String read(Path file) throws IOException {
         return TextFileDecoder.decode(Files.readAllBytes(file), StandardCharsets.UTF_8);
+    }
+
+    /** Returns a new secret. */
+    static String randomHex(int sizeBytes) {
+        byte[] secret = new byte[sizeBytes];
+        new SecureRandom().nextBytes(secret);
+        return HexFormat.of().formatHex(secret);
     }
 
     /** Returns one line of a properties file, in ASCII. */

@@ -80,7 +80,8 @@ move_aside() {
 retire() {
     stop_server
     move_aside "$data"
-    as_server rm -f "$conf/server.pem" "$conf/client.pem" "$conf/context.properties" "$conf/ca-stage" "$conf/member-id"
+    as_server rm -f "$conf/server.pem" "$conf/client.pem" "$conf/context.properties" "$conf/ca-stage" "$conf/member-id" \
+        "$conf/session-secrets" "$conf/session-secrets.replaced"
     echo "stopped server $installed_id, and moved its data to $data/$aside"
 }
 
@@ -167,6 +168,22 @@ copy_certificates() {
     done
 }
 
+# The host remembers the files that it has replaced, so that an old copy of the directory cannot bring back a retired secret.
+copy_secrets() {
+    new=$here/session-secrets
+    old=$conf/session-secrets
+    if [ ! -f "$new" ] || cmp -s "$new" "$old"; then return 0; fi
+    if [ -f "$old" ]; then
+        if grep -qsxF "$(sha256sum < "$new")" "$old.replaced"; then
+            echo "kept $old, which is newer than the directory's. To go back on purpose, add a comment line to the directory's file."
+            return 0
+        fi
+        { cat "$old.replaced" 2> /dev/null || true; sha256sum < "$old"; } | put "$old.replaced"
+    fi
+    put "$old" < "$new"
+    [ ! -f "$conf/zoo.cfg" ] || echo "updated $old. The server reads it at its next restart."
+}
+
 install_server() {
     if [ -z "$installed_id" ]; then
         require_unused_host
@@ -192,6 +209,7 @@ install_server() {
         put "$data/myid" < "$here/myid"
     fi
     copy_certificates
+    copy_secrets
     # Once a server has run, its zoo.cfg holds the membership.
     if [ ! -f "$conf/zoo.cfg" ] || [ -f "$data/initialize" ]; then
         put "$conf/zoo.cfg" < "$here/zoo.cfg"
