@@ -115,13 +115,15 @@ class CallerIdentityTest {
     @Test
     void onlyAdministratorsSeeTheCertificatesOfConnections() throws Exception {
         start(BOTH_CAS);
-        try (ReadingSession session = ReadingSession.open(address(), network(shop))) {
+        try (ReadingSession session =
+                ReadingSession.open(address(), network(shop, Credentials.of("digest", "ann:pw")))) {
             assertThat(session.server()).isEqualTo(address());
             assertThat(http(admin, "GET /commands/connections"))
-                    .contains("certificate_subject", "CN=shop", "certificate_sha256", sha256(shop));
+                    .contains("certificate_subject", "CN=shop", "certificate_sha256", sha256(shop))
+                    .contains("\"identities\" : [ \"x509:CN=shop\", \"digest:ann\" ]");
             assertThat(http(shop, "GET /commands/connections"))
                     .startsWith("200")
-                    .doesNotContain("certificate_");
+                    .doesNotContain("certificate_", "identities");
         }
     }
 

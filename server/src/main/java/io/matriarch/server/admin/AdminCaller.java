@@ -108,6 +108,11 @@ final class AdminCaller {
         return gained != null;
     }
 
+    /** Names the users among another client's identities. */
+    List<String> names(List<Id> others) {
+        return access.names(others);
+    }
+
     boolean isLocal() {
         return isLocal;
     }

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
+import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -152,20 +153,27 @@ final class ClientReports {
         };
     }
 
-    /** Returns the connection lists. */
+    /** Returns the connection lists, without identities. */
     static Map<String, Object> connections(List<ConnectionStatus> connections, ConnectionDetail detail) {
+        return connections(connections, detail, session -> List.of());
+    }
+
+    /** Returns the connection lists. {@code users} names the identities of a session. */
+    static Map<String, Object> connections(
+            List<ConnectionStatus> connections, ConnectionDetail detail, LongFunction<List<String>> users) {
         List<Object> clear = new ArrayList<>();
         List<Object> secure = new ArrayList<>();
         // Deviation: connections are grouped by protocol, not by port, so that operators can find plaintext clients on
         // a unified port.
-        connections.forEach(line -> (line.isSecure() ? secure : clear).add(fields(line, detail)));
+        connections.forEach(line -> (line.isSecure() ? secure : clear).add(fields(line, detail, users)));
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("connections", clear);
         fields.put("secure_connections", secure);
         return fields;
     }
 
-    private static Map<String, Object> fields(ConnectionStatus line, ConnectionDetail detail) {
+    private static Map<String, Object> fields(
+            ConnectionStatus line, ConnectionDetail detail, LongFunction<List<String>> users) {
         ClientStats.Link core = line.core();
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("remote_socket_address", line.address().replaceFirst("^[^/]*/", ""));
@@ -188,6 +196,9 @@ final class ClientReports {
             fields.put("min_latency", (long) core.minLatencyMillis());
             fields.put("avg_latency", (long) core.avgLatencyMillis());
             fields.put("max_latency", (long) core.maxLatencyMillis());
+        }
+        if (detail == ConnectionDetail.WITH_CERTIFICATE) {
+            fields.put("identities", users.apply(line.sessionId()));
         }
         X509Certificate certificate = line.certificate();
         if (detail == ConnectionDetail.WITH_CERTIFICATE && certificate != null) {

@@ -1,9 +1,11 @@
 package io.matriarch.server.admin;
 
+import io.matriarch.core.request.ClientServiceMetrics;
 import io.matriarch.server.admin.ClientReports.ConnectionDetail;
 import io.matriarch.server.http.BlockingWork;
 import io.matriarch.server.http.HttpRequest;
 import io.matriarch.server.internal.inspection.ConnectionStatus;
+import io.matriarch.wire.Id;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -129,7 +131,13 @@ final class Commands {
                 || caller.isExempt(now.inspection().tree(), "cons");
         List<ConnectionStatus> all = now.clientConnections();
         if (caller.isExempt(now.inspection().tree())) {
-            return () -> ClientReports.connections(all, ConnectionDetail.WITH_CERTIFICATE);
+            Map<Long, List<Id>> identities = new HashMap<>();
+            ClientServiceMetrics clients = now.inspection().clients();
+            all.forEach(line -> identities.put(line.sessionId(), List.copyOf(clients.identitiesOf(line.sessionId()))));
+            return () -> ClientReports.connections(
+                    all,
+                    ConnectionDetail.WITH_CERTIFICATE,
+                    session -> caller.names(identities.getOrDefault(session, List.of())));
         }
         return () ->
                 ClientReports.connections(all, showsIds ? ConnectionDetail.FULL : ConnectionDetail.WITHOUT_SESSION_ID);

@@ -45,6 +45,14 @@ public final class OperatorAccess {
         return permitsEach(access, acl, permissions, identities);
     }
 
+    /** Names those of {@code identities} that identify a user, as {@code scheme:user}. It omits addresses and password hashes. */
+    public List<String> names(List<Id> identities) {
+        return access.shown(identities).stream()
+                .filter(id -> !AccessControl.IP.equals(id.scheme()) && !"".equals(id.id()))
+                .map(id -> id.scheme() + ":" + id.id())
+                .toList();
+    }
+
     /** Returns the isolation policy that this server applies to {@code tree}. */
     public IsolationPolicy policyOf(DataTree tree) {
         return access.policyOf(tree);
