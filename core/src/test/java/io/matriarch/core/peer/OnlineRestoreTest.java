@@ -5,9 +5,13 @@ import static io.matriarch.core.peer.Entries.opens;
 import static io.matriarch.core.peer.Entries.z;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.core.isolation.IsolationPolicy;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.Event;
+import io.matriarch.core.port.LinkId;
 import io.matriarch.core.port.TraceEvent;
+import io.matriarch.core.request.AclChecks;
+import io.matriarch.core.request.ZnodeConfig;
 import io.matriarch.core.session.SessionRules;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.LeaseWait;
@@ -16,6 +20,7 @@ import io.matriarch.core.tree.TreeListener;
 import io.matriarch.core.zab.HeartbeatConfig;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
+import io.matriarch.wire.Id;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.client.Request;
@@ -74,6 +79,28 @@ class OnlineRestoreTest {
             assertThat(each.hasApplied(z(1, 2))).isTrue();
             assertThat(each.hasApplied(z(1, 3))).isFalse();
         }
+    }
+
+    @Test
+    void withIsolation_aRevocationDuringTheWriteOfTheSnapshotIsKept() {
+        PeerFixture isolated = server.with(ZnodeConfig.DEFAULT.withAclChecks(AclChecks.ISOLATED));
+        Event written = stallsWrite(isolated, new Event.RestoreRequested(backup(1)));
+        LinkId link = isolated.nextLink();
+        isolated.step(new Event.ClientLinkUp(link, "10.0.0.1", List.of(new Id("super", ""))));
+        Bytes policy = Bytes.utf8("revoked all digest:a:hash\n");
+        new ScriptedClient(isolated, link)
+                .connects(1000)
+                .asks(
+                        1,
+                        new Request.Create(
+                                OpCode.CREATE, IsolationPolicy.PATH, policy, Acl.OPEN, 0, Request.Create.NO_TTL));
+
+        isolated.step(written);
+
+        assertThat(isolated.hasApplied(z(1, 3))).isFalse();
+        assertThat(isolated.peer().tree().isolation().encode()).isEqualTo(policy);
+        assertThat(isolated.crashAndRestart().peer().tree().isolation().encode())
+                .isEqualTo(policy);
     }
 
     @Test

@@ -1,10 +1,12 @@
 package io.matriarch.core.request;
 
+import io.matriarch.core.isolation.IsolationPolicy;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
+import io.matriarch.wire.Id;
 import io.matriarch.wire.Stat;
 import io.matriarch.wire.client.ClientRequest;
 import io.matriarch.wire.client.ConnectRequest;
@@ -28,9 +30,14 @@ public final class TestClient {
     private int seen;
 
     TestClient(Server server, String address) {
+        this(server, address, List.of(), IsolationPolicy.NOT_ISSUED);
+    }
+
+    /** A client with the identities of a certificate. */
+    public TestClient(Server server, String address, List<Id> identities, long issuedSeconds) {
         this.server = server;
         this.link = server.nextLink();
-        server.clientService.clientUp(server.now(), new Event.ClientLinkUp(link, address));
+        server.clientService.clientUp(server.now(), new Event.ClientLinkUp(link, address, identities, issuedSeconds));
     }
 
     // --- handshake -----------------------------------------------------------------------------------------------
@@ -40,7 +47,11 @@ public final class TestClient {
     }
 
     public void resume(long session) {
-        frame(new ConnectRequest(0, 0, 10_000, session, SessionPassword.of(session), true, false).encode());
+        resume(session, SessionPassword.of(session));
+    }
+
+    public void resume(long session, Bytes password) {
+        frame(new ConnectRequest(0, 0, 10_000, session, password, true, false).encode());
     }
 
     /** The answer to the handshake, which must have come. */

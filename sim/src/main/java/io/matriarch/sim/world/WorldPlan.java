@@ -13,6 +13,7 @@ import io.matriarch.core.request.ThrottleRules;
 import io.matriarch.core.request.WorkBudget;
 import io.matriarch.core.request.ZnodeConfig;
 import io.matriarch.core.session.LocalSessions;
+import io.matriarch.core.session.SessionPasswords;
 import io.matriarch.core.session.SessionRules;
 import io.matriarch.core.zab.HeartbeatConfig;
 import io.matriarch.core.zab.Limits;
@@ -608,6 +609,14 @@ record WorldPlan(
         return variant > 1 || (variant == 1 && sid % 2 == 1);
     }
 
+    /** A third of the runs without ZooKeeper servers are in the middle of a change of the session secret. Scripted runs have none. */
+    private SessionPasswords passwordsOf(int sid) {
+        if (!apache.isEmpty() || meanFaultNanos / MILLI % 3 != 1) {
+            return SessionPasswords.DERIVABLE;
+        }
+        return new SessionPasswords(sid % 2 == 0 ? List.of("new", "old") : List.of("old", "new"));
+    }
+
     /** Returns the expected content of /zookeeper/config on every server. */
     String configText() {
         return configuration().text();
@@ -626,6 +635,7 @@ record WorldPlan(
         ClientServiceConfig clients = ClientServiceConfig.of(
                         new ServerId(sid), tickMillis, 2 * tickMillis, 20 * tickMillis)
                 .withAccess(isReconfigurable ? Operator.DIGEST : null, znodes)
+                .withPasswords(passwordsOf(sid))
                 .withBounds(clientQueueLimits())
                 .withSessions(isStandalone ? SessionRules.DEFAULT : sessionRules, LocalSessions.MAX_SESSIONS);
         return new PeerConfig(new ServerId(sid), committed, lastSeen, limits)
