@@ -50,6 +50,8 @@
             <include>io/matriarch/core/peer/PacketText.java</include>
             <include>io/matriarch/core/peer/PeerFixture.java</include>
             <include>io/matriarch/core/peer/Scripted*.java</include>
+            <include>io/matriarch/core/request/Server.java</include>
+            <include>io/matriarch/core/request/TestClient.java</include>
           </includes>
           <annotationProcessorPaths combine.children="append">
             <path><groupId>org.openjdk.jmh</groupId><artifactId>jmh-generator-annprocess</artifactId><version>${jmh.version}</version></path>
