@@ -5,8 +5,6 @@ import io.matriarch.core.isolation.IsolationRule.Grant;
 import io.matriarch.core.isolation.IsolationRule.Monitor;
 import io.matriarch.core.isolation.IsolationRule.Owner;
 import io.matriarch.core.isolation.IsolationRule.Revocation;
-import io.matriarch.core.isolation.PrivateSubtree.Access;
-import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Id;
 import io.matriarch.wire.Permission;
@@ -100,33 +98,26 @@ public final class IsolationPolicy {
             }
         }
         List<PrivateSubtree> all = new ArrayList<>();
-        owners.forEach((root, ids) -> all.add(new PrivateSubtree(root, ids, accesses(root, ids, Permission.ALL))));
+        owners.forEach((root, ids) -> all.add(new PrivateSubtree(root, ids, Permission.ALL, List.of())));
         SubtreeIndex ungranted = new SubtreeIndex(all);
-        Map<String, List<Access>> granted = new HashMap<>();
+        Map<String, List<Grant>> grants = new HashMap<>();
         for (IsolationRule rule : rules) {
             if (rule instanceof Grant grant) {
                 PrivateSubtree subtree = ungranted.find(grant.path());
                 if (subtree == null) {
                     problems.add("a grant names " + grant.path() + ", which is not in a private subtree");
                 } else {
-                    granted.computeIfAbsent(subtree.root(), root -> new ArrayList<>(subtree.accesses()))
-                            .add(new Access(grant.path(), new Acl(grant.permissions(), grant.identity())));
+                    grants.computeIfAbsent(subtree.root(), root -> new ArrayList<>())
+                            .add(grant);
                 }
             }
         }
         all.replaceAll(subtree -> new PrivateSubtree(
-                subtree.root(), subtree.owners(), granted.getOrDefault(subtree.root(), subtree.accesses())));
-        owners.forEach((root, ids) ->
-                all.add(new PrivateSubtree(QUOTAS + root, ids, accesses(QUOTAS + root, ids, Permission.READ))));
-        all.add(new PrivateSubtree(QUOTAS, List.of(), accesses(QUOTAS, List.of(Id.ANYONE), Permission.READ)));
-        all.add(new PrivateSubtree(PATH, List.of(), List.of()));
+                subtree.root(), subtree.owners(), Permission.ALL, grants.getOrDefault(subtree.root(), List.of())));
+        owners.forEach((root, ids) -> all.add(new PrivateSubtree(QUOTAS + root, ids, Permission.READ, List.of())));
+        all.add(new PrivateSubtree(QUOTAS, List.of(Id.ANYONE), Permission.READ, List.of()));
+        all.add(new PrivateSubtree(PATH, List.of(), 0, List.of()));
         return all;
-    }
-
-    private static List<Access> accesses(String root, List<Id> identities, int permissions) {
-        return identities.stream()
-                .map(id -> new Access(root, new Acl(permissions, id)))
-                .toList();
     }
 
     /** Whether this is any policy but {@link #OFF}. */

@@ -1,6 +1,7 @@
 package io.matriarch.core.request.acl;
 
 import io.matriarch.core.isolation.IsolationPolicy;
+import io.matriarch.core.isolation.IsolationRule;
 import io.matriarch.core.isolation.PrivateSubtree;
 import io.matriarch.core.request.AclChecks;
 import io.matriarch.core.request.AclScheme;
@@ -107,11 +108,17 @@ public final class AccessControl {
         if (subtree == null) {
             return true;
         }
-        for (int i = 0; i < subtree.accesses().size(); i++) {
-            PrivateSubtree.Access access = subtree.accesses().get(i);
-            if ((access.entry().perms() & permission) != 0
-                    && matches(access.entry().id(), identities)
-                    && access.covers(path)) {
+        for (int i = 0; i < subtree.owners().size() && (subtree.permissions() & permission) != 0; i++) {
+            // Equality is the usual case, and is much faster than a scheme's matching.
+            Id owner = subtree.owners().get(i);
+            if (identities.contains(owner) || matches(owner, identities)) {
+                return true;
+            }
+        }
+        for (IsolationRule.Grant grant : subtree.grants()) {
+            if ((grant.permissions() & permission) != 0
+                    && grant.covers(path)
+                    && matches(grant.identity(), identities)) {
                 return true;
             }
         }
