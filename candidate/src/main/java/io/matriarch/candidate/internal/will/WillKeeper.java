@@ -8,6 +8,7 @@ import io.matriarch.candidate.internal.session.SessionListener;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -18,8 +19,9 @@ import org.apache.zookeeper.ZooKeeper;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Leaves a last will with a {@link Witness} for each new ZooKeeper session. Retries until the preferred witness holds the will, because
- * the host's service may start late or restart. Without a witness, the session of a dead process expires after its timeout.
+ * Leaves a last will with a {@link Witness} for each new ZooKeeper session, and again when the session's password changes. Retries until
+ * the preferred witness holds the will, because the host's service may start late or restart. Without a witness, the session of a dead
+ * process expires after its timeout.
  */
 public final class WillKeeper implements SessionListener {
     private static final long FIRST_RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -68,6 +70,9 @@ public final class WillKeeper implements SessionListener {
     /** The session that connected last. Confined to the session's thread. */
     private long sessionId;
 
+    /** The password from the last handshake. Confined to the session's thread. */
+    private byte[] password = {};
+
     // The remaining fields are confined to the work executor.
     private @Nullable Holder holder;
     private String lastProblem = "";
@@ -96,11 +101,18 @@ public final class WillKeeper implements SessionListener {
 
     @Override
     public void connected(long id, int timeoutMillis) {
+        ZooKeeper current = session.keeper().client();
+        byte[] issued = current.getSessionPasswd();
         if (id != sessionId) {
             sessionId = id;
-            changeClient(session.keeper().client());
-            work.execute(this::leaveWill);
+            changeClient(current);
+        } else if (Arrays.equals(issued, password)) {
+            return;
         }
+        // A server with another secret issues another password. The holder replaces its will, and its connection stays
+        // open.
+        password = issued.clone();
+        work.execute(this::leaveWill);
     }
 
     private synchronized void changeClient(@Nullable ZooKeeper next) {
