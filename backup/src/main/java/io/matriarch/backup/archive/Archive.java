@@ -2,6 +2,7 @@ package io.matriarch.backup.archive;
 
 import io.matriarch.core.port.LogEntry;
 import io.matriarch.core.tree.DataTree;
+import io.matriarch.core.tree.RestoredTree;
 import io.matriarch.server.config.ToolConfig;
 import io.matriarch.storage.FileSystem;
 import io.matriarch.storage.RealFileSystem;
@@ -257,6 +258,24 @@ public final class Archive {
         return replayTo(zxid).tree();
     }
 
+    /**
+     * Gives {@code tree}, the state at {@code zxid}, the isolation policy of the latest state. Each range after the tree counts, because the
+     * ensemble may have been restored from an older copy in a gap, and have lost revocations. Returns whether the tree has changed.
+     *
+     * @throws ArchiveException if no snapshot of such a range can be read
+     */
+    public boolean keepIsolation(DataTree tree, Zxid zxid) throws IOException {
+        boolean isChanged = false;
+        for (RestorableRange range : ranges()) {
+            if (range.last().isAfter(zxid)) {
+                DataTree later = fromNewestSnapshot(
+                        range.last(), snapshot -> StoredPolicy.read(files, history, snapshot, range.last()));
+                isChanged |= RestoredTree.keepIsolation(tree, later);
+            }
+        }
+        return isChanged;
+    }
+
     /** Passes the transactions after {@code after} to {@code consumer}, without building a tree or checking digests. */
     public void read(Zxid after, Consumer<Txn> consumer) throws IOException {
         for (RestorableRange range : ranges()) {
@@ -300,10 +319,25 @@ public final class Archive {
     }
 
     private Replaying replayTo(Zxid zxid) throws IOException {
-        RestorableRange range = ranges().stream()
+        RestorableRange range = rangeOf(zxid);
+        return fromNewestSnapshot(zxid, snapshot -> replayFrom(snapshot, zxid, range));
+    }
+
+    private RestorableRange rangeOf(Zxid zxid) throws IOException {
+        return ranges().stream()
                 .filter(each -> each.contains(zxid))
                 .findFirst()
                 .orElseThrow(() -> new ArchiveException(this + " does not hold the state at " + zxid + "."));
+    }
+
+    /** Builds a state from a snapshot, or throws {@link MalformedException}. */
+    private interface Rebuild<T> {
+        T from(StoredFile snapshot) throws IOException;
+    }
+
+    /** Tries the snapshots that lead to {@code zxid}, newest first. */
+    private <T> T fromNewestSnapshot(Zxid zxid, Rebuild<T> rebuild) throws IOException {
+        RestorableRange range = rangeOf(zxid);
         Zxid previousEnd = ranges().indexOf(range) == 0
                 ? Zxid.NONE
                 : ranges().get(ranges().indexOf(range) - 1).last();
@@ -312,7 +346,7 @@ public final class Archive {
             StoredFile snapshot = snapshots().get(i);
             if (!snapshot.zxidOrZero().isAfter(zxid) && snapshot.zxidOrZero().isAfter(previousEnd)) {
                 try {
-                    return replayFrom(snapshot, zxid, range);
+                    return rebuild.from(snapshot);
                 } catch (MalformedException e) {
                     problems.add("\n  from " + snapshot.path() + ": " + e.getMessage());
                 }

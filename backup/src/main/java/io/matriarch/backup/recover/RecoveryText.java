@@ -1,5 +1,6 @@
 package io.matriarch.backup.recover;
 
+import io.matriarch.backup.archive.StoredPolicy;
 import io.matriarch.backup.recover.Survivor.History;
 import io.matriarch.wire.ServerId;
 import java.time.Instant;
@@ -47,6 +48,7 @@ final class RecoveryText {
         History history = Objects.requireNonNull(own.history());
         Instant time = history.lastWritten();
         String after = "after zxid " + history.last() + (time == null ? "" : " (" + time + ")");
+        boolean mayBeBehind = true;
         if (!comparison.newest().equals(own)) {
             output.paragraph("Lost: the writes " + after + ". Some are on "
                     + comparison.newest().name() + ".");
@@ -56,12 +58,20 @@ final class RecoveryText {
             output.paragraph("May be lost: all writes " + after + ", even acknowledged ones. The missing voters ("
                     + servers(comparison.missingVoters()) + ") could commit them without a survivor.");
         } else {
+            mayBeBehind = false;
             output.paragraph(
                     "No acknowledged write is lost if the compared data is each server's latest: the missing voters ("
                             + servers(comparison.missingVoters()) + ") could not commit without a survivor.");
         }
         output.line(
                 "Writes that this server logged but never confirmed take effect. All sessions expire, and ephemeral znodes are deleted.");
+        if (mayBeBehind && hasPolicy(comparison)) {
+            output.paragraph("Warning: " + StoredPolicy.unknownAfter(history.last()));
+        }
+    }
+
+    private static boolean hasPolicy(Comparison comparison) {
+        return comparison.all().stream().map(Survivor::history).anyMatch(one -> one != null && one.hasPolicy());
     }
 
     void plan(LocalServer server, long epoch, int waitMillis) {

@@ -126,7 +126,7 @@ final class RunningSurvivors {
                 sid,
                 source,
                 new Survivor.History(
-                        peer.currentEpoch(), peer.lastLogged(), peer.acceptedEpoch(), null, EnsembleId.NONE, 0));
+                        peer.currentEpoch(), peer.lastLogged(), peer.acceptedEpoch(), null, EnsembleId.NONE, 0, false));
     }
 
     /** Finds the members that run although no client address responded, for example because they accept only TLS. */

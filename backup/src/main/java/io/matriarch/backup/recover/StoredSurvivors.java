@@ -1,6 +1,7 @@
 package io.matriarch.backup.recover;
 
 import io.matriarch.core.database.DatabaseLoader;
+import io.matriarch.core.isolation.IsolationPolicy;
 import io.matriarch.core.port.LogEntry;
 import io.matriarch.core.port.Recovered;
 import io.matriarch.core.tree.LeaseWait;
@@ -134,7 +135,8 @@ public final class StoredSurvivors {
                         highestEpoch,
                         timeOfLast(found),
                         found.ensemble(),
-                        LeaseWait.requiredMillis(found.tree())));
+                        LeaseWait.requiredMillis(found.tree()),
+                        found.tree().find(IsolationPolicy.PATH) != null));
     }
 
     /** Without a transaction after the snapshot, the newest mtime is a lower bound. */

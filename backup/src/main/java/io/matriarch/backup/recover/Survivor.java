@@ -24,6 +24,7 @@ record Survivor(
      * @param lastWritten the time of the last transaction, or null if it is unknown
      * @param ensemble the ensemble ID, which running servers do not report
      * @param leaseMillis the longest timeout of a session that owns an ephemeral znode; 0 for a running server
+     * @param hasPolicy whether the tree has an isolation policy; false for a running server
      */
     record History(
             long currentEpoch,
@@ -31,7 +32,8 @@ record Survivor(
             long highestEpoch,
             @Nullable Instant lastWritten,
             EnsembleId ensemble,
-            int leaseMillis) {
+            int leaseMillis,
+            boolean hasPolicy) {
         /** The order of votes in an election (ELECTION-3.3), without the server id, which only breaks ties. */
         static final Comparator<History> BY_VOTE =
                 Comparator.comparingLong(History::currentEpoch).thenComparing(History::last);

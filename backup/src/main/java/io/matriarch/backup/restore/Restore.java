@@ -8,12 +8,15 @@ import io.matriarch.backup.archive.FreshEpoch;
 import io.matriarch.backup.archive.Moment;
 import io.matriarch.backup.archive.RestorePoint;
 import io.matriarch.backup.archive.SourceConfig;
+import io.matriarch.backup.archive.StoredPolicy;
 import io.matriarch.backup.subtree.LiveZnode;
 import io.matriarch.backup.subtree.MaskedAcls;
 import io.matriarch.backup.subtree.ZnodePaths;
+import io.matriarch.core.isolation.IsolationPolicy;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.LeaseWait;
 import io.matriarch.core.tree.RestoredTree;
+import io.matriarch.wire.Zxid;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -79,6 +82,7 @@ public final class Restore {
                 point,
                 new Network(null, OWN_SERVER_TIMEOUT_MILLIS),
                 SourceConfig.clientAddresses(settings.from(), false));
+        keepIsolation(archive, point, tree, false);
         long epoch = newEpoch(archive, highestEpoch(archive, tree), database.epoch());
         int waitMillis = database.skipsWait() ? 0 : LeaseWait.requiredMillis(tree);
         RestoredTree.expireSessions(tree);
@@ -128,12 +132,16 @@ public final class Restore {
                 "Replace the database at zxid " + leader.zxid() + " with one of " + tree.nodeCount()
                         + " znodes, through " + leader.admin()
                         + ". All sessions expire, and their ephemeral znodes are deleted. Versions and sequence counters go back.");
+        boolean hasLivePolicy = live.tree().read(IsolationPolicy.PATH, false) != null;
+        keepIsolation(archive, point, tree, hasLivePolicy);
         LiveZnode root = Objects.requireNonNullElse(live.tree().read(ZnodePaths.ROOT, false), LiveZnode.UNREADABLE);
         if (!MaskedAcls.isSame(
                 root.acl(),
                 TreeZnode.of(Objects.requireNonNull(tree.find(ZnodePaths.ROOT))).acl())) {
-            output.warn(
-                    "The restored ACL of / may differ. An undo then needs the superuser, or an identity that the restored ACL names.");
+            output.warn("The restored ACL of / may differ. An undo then needs the superuser, or "
+                    + (hasLivePolicy
+                            ? "an administrator that the isolation policy names."
+                            : "an identity that the restored ACL names."));
         }
         if (database.skipsWait()) {
             output.line(
@@ -145,6 +153,23 @@ public final class Restore {
             new EnsembleRestore(live, leader.admin(), settings, database, output).run(tree, epoch);
         } else {
             SubtreeRestore.previewDatabase(tree, live, output);
+        }
+    }
+
+    /** The leader merges the result with the ensemble's policy, which may be a new one that knows fewer revocations than the source. */
+    private void keepIsolation(Archive archive, RestorePoint point, DataTree tree, boolean hasLivePolicy)
+            throws IOException {
+        Zxid end = archive.ranges().get(archive.ranges().size() - 1).last();
+        if (archive.keepIsolation(tree, point.zxid()) && !hasLivePolicy) {
+            output.line("The isolation policy does not go back: the database gets that of zxid " + end
+                    + ", the end of the source.");
+        }
+        if (hasLivePolicy) {
+            output.line(
+                    "The isolation policy does not go back: a leader with matriarch.isolation keeps the current one, and adds the"
+                            + " revocations and private subtrees that only the source has. An undo does not remove those.");
+        } else if (tree.find(IsolationPolicy.PATH) != null) {
+            output.warn(StoredPolicy.unknownAfter(end));
         }
     }
 

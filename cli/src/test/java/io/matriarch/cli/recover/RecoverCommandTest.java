@@ -104,12 +104,30 @@ class RecoverCommandTest {
     }
 
     @Test
+    void survivorWithAPolicy_warnsOfUnknownRevocationsOnlyIfItMayBeBehind() throws Exception {
+        assertThat(recoveryWithPolicy(1, 2, 3)).contains("May be lost", "Revocations", "unknown", "matriarch deploy");
+        assertThat(recoveryWithPolicy(1, 2))
+                .contains("No acknowledged write is lost")
+                .doesNotContain("Revocations");
+    }
+
+    private String recoveryWithPolicy(int... voters) throws Exception {
+        try (Site site = new Site(directory.resolve("voters" + voters.length), voters.length, 0)) {
+            site.serve(voters);
+            site.create(1, "/zookeeper/isolation");
+            site.kill(voters);
+            return assertSucceeds(site.recover(1)).text();
+        }
+    }
+
+    @Test
     void aSurvivorServesAloneAndGrowsByThePrintedSteps() throws Exception {
         try (Site site = new Site(directory, 3, 0)) {
             long lost = loseMajority(site);
             Map<Path, String> before = site.files(1);
             assertThat(assertSucceeds(site.recover(1)).text())
-                    .contains("dry run", "May be lost", "servers 2, 3", "after zxid 0x");
+                    .contains("dry run", "May be lost", "servers 2, 3", "after zxid 0x")
+                    .doesNotContain("isolation");
             assertThat(site.files(1)).isEqualTo(before);
 
             Run run = assertSucceeds(site.recover(1, "--yes"));
