@@ -21,6 +21,7 @@ import io.matriarch.console.request.ApiException;
 import io.matriarch.console.request.RequestParameters;
 import io.matriarch.console.request.WriteLimit;
 import io.matriarch.console.stream.Streams;
+import io.matriarch.console.znode.ChangeLog;
 import io.matriarch.console.znode.Writes;
 import io.matriarch.console.znode.ZnodeHistory;
 import io.matriarch.console.znode.Znodes;
@@ -41,6 +42,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.apache.zookeeper.KeeperException;
 import org.jspecify.annotations.Nullable;
 
@@ -65,6 +67,7 @@ final class Api {
     private final Candidates candidates;
     private final Streams streams;
     private final ZnodeHistory history;
+    private final @Nullable PageServer server;
     private final boolean mayWrite;
     private final @Nullable PlaygroundRunner playground;
     private final Znodes znodes = new Znodes();
@@ -77,6 +80,7 @@ final class Api {
      * Creates the API.
      *
      * @param mayWrite whether callers may modify znodes, with their own credentials
+     * @param server the server that hosts the console; null for a standalone console
      * @param playground null if the playground is not available
      */
     Api(
@@ -88,7 +92,9 @@ final class Api {
             ZnodeHistory history,
             boolean mayWrite,
             WriteLimit limit,
+            @Nullable PageServer server,
             @Nullable PlaygroundRunner playground) {
+        this.server = server;
         this.playground = playground;
         this.monitor = monitor;
         this.callers = callers;
@@ -203,12 +209,23 @@ final class Api {
     }
 
     private JsonNode sessions(HttpRequest request) throws ApiException, InterruptedException {
+        requireMonitor(request);
         Clients.Query query = new Clients.Query(
                 RequestParameters.parameter(request, "find", ""),
                 RequestParameters.count(request, "ephemerals", Clients.MAX_EPHEMERALS, Clients.MAX_EPHEMERALS),
                 "true".equals(request.parameter("watches")));
         VisiblePaths visible = new VisiblePaths(callers, reader(request));
         return withOmission(clients.json(query, visible).put("mayEnd", mayWrite && clients.mayEnd()), visible);
+    }
+
+    /** The hosting server gives the console its complete lists of clients. A standalone console gets only what its own identity may see. */
+    private void requireMonitor(HttpRequest request) throws ApiException {
+        if (server != null && !server.mayMonitor(ChangeLog.proofs(credentials(request)))) {
+            throw new ApiException(
+                    403,
+                    "NOAUTH",
+                    "applications are isolated, so only an administrator or a monitor can see the clients; log in as one");
+        }
     }
 
     private static JsonNode withOmission(ObjectNode response, VisiblePaths visible) {
@@ -220,6 +237,7 @@ final class Api {
     }
 
     private JsonNode load(HttpRequest request) throws ApiException, InterruptedException {
+        requireMonitor(request);
         int limit = RequestParameters.count(request, "limit", 10, EnsembleLoad.MAX_ROWS);
         Usage.Measure measure;
         try {
@@ -322,9 +340,12 @@ final class Api {
 
     private static List<Credentials> credentials(HttpRequest request) throws ApiException {
         List<Credentials> all = new ArrayList<>();
-        request.identities().stream()
-                .map(PageServer.Proof::of)
-                .forEach(proof -> all.add(Credentials.of(proof.scheme(), proof.secret())));
+        if (!request.identities().isEmpty()) {
+            Stream.concat(
+                            request.identities().stream().map(PageServer.Proof::of),
+                            Stream.of(PageServer.Proof.issuedAt(request.issuedSeconds())))
+                    .forEach(proof -> all.add(Credentials.of(proof.scheme(), proof.secret())));
+        }
         String text = request.header(CREDENTIALS);
         if (text == null) {
             return all;

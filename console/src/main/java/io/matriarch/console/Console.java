@@ -103,6 +103,7 @@ final class Console implements HttpHandler, AutoCloseable {
                 new ZnodeHistory(server),
                 mayWrite,
                 server == null ? WriteLimit.ofThisProcess() : new WriteLimit(server.maxRequestBytes(), true),
+                server,
                 prefix.isEmpty() ? new PlaygroundRunner() : null);
         workers.allowCoreThreadTimeOut(true);
         clock.scheduleWithFixedDelay(this::tick, 0, TICK_SECONDS, TimeUnit.SECONDS);

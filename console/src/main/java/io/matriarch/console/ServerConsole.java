@@ -3,12 +3,14 @@ package io.matriarch.console;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.admin.connection.Network;
+import io.matriarch.console.ensemble.Clients;
 import io.matriarch.console.znode.ChangeLog;
 import io.matriarch.server.admin.AdminPage;
 import io.matriarch.server.admin.PageServer;
 import io.matriarch.server.config.AdminSettings;
 import io.matriarch.server.http.HttpAnswer;
 import io.matriarch.server.http.HttpRequest;
+import io.matriarch.server.internal.words.FourLetterWords;
 import io.matriarch.wire.election.HostPort;
 import java.io.IOException;
 import java.util.List;
@@ -39,7 +41,7 @@ public final class ServerConsole implements AdminPage {
                         null,
                         TIMEOUT_MILLIS,
                         anonymous(),
-                        server.isTlsOnly() ? (to, word) -> answer(server, to, word) : null),
+                        server.isTlsOnly() || server.isolates() ? (to, word) -> answer(server, to, word) : null),
                 null,
                 List.of(new Address(here.host(), here.port())),
                 here.toString(),
@@ -60,13 +62,15 @@ public final class ServerConsole implements AdminPage {
         };
     }
 
-    /** Runs words for this server in the process. The console has no certificate for the TLS ports of the others. */
+    /** Runs words for this server in the process. The console has no certificate for the others, and no role on them. */
     private static @Nullable String answer(PageServer server, Address to, String word) throws IOException {
         HostPort here = server.clientAddress();
-        if (to.port() != here.port()) {
+        boolean isHere = to.port() == here.port() && to.host().equals(here.host());
+        if (!isHere && server.isolates() && FourLetterWords.listsClients(word)) {
+            throw new IOException(Clients.ONLY_OWN_SERVER);
+        } else if (!isHere && (to.port() != here.port() || !server.isTlsOnly())) {
             return null;
-        }
-        if (!to.host().equals(here.host())) {
+        } else if (!isHere) {
             throw new IOException("the built-in console cannot query another server over TLS; run 'matriarch console'");
         }
         String response = ChangeLog.await(server.answerWord(word), null);

@@ -15,6 +15,7 @@ public final class FourLetterWord {
 
     private static final String REFUSED = " is not executed because it is not in the whitelist.";
 
+    private static final String DENIED = " is not executed because the caller";
     private static final int WORD_BYTES = 4;
     private static final int TLS_ALERT = 21;
 
@@ -46,6 +47,8 @@ public final class FourLetterWord {
         if (text.contains(word + REFUSED)) {
             throw new NotAllowedException("the server does not allow '" + word.strip()
                     + "': add it to the words in its 4lw.commands.whitelist (by default srvr,jrnl,peer)");
+        } else if (text.startsWith(word + DENIED)) {
+            throw new NotAllowedException(text.strip());
         }
         return text;
     }

@@ -47,6 +47,7 @@ final class ServerQuery {
         final List<OverloadCount> overload = new ArrayList<>();
         final List<Long> lagging = new ArrayList<>();
         final List<String> advisories = new ArrayList<>();
+        ServerReport.@Nullable Protection protection;
     }
 
     ServerQuery(Network network) {
@@ -160,6 +161,11 @@ final class ServerQuery {
             fields.path("overload").forEach(count -> addOverload(count.toString(), details));
             fields.path("lagging").forEach(sid -> details.lagging.add(sid.asLong()));
             fields.path("advisories").forEach(text -> details.advisories.add(text.asText()));
+            List<String> secrets = new ArrayList<>();
+            fields.path("sessionSecrets").forEach(secret -> secrets.add(secret.asText()));
+            details.protection = secrets.isEmpty()
+                    ? null
+                    : new ServerReport.Protection(fields.path("isolation").asBoolean(), secrets);
             PeerAnswer standing = (PeerAnswer) JsonRecord.of(PeerAnswer.class, fields);
             long hereMicros = System.currentTimeMillis() * 1000 - tookMicros / 2;
             for (String name : List.of("znodes", "treeHeapBytes", "treeLimitBytes")) {
@@ -184,7 +190,13 @@ final class ServerQuery {
             answer.lines()
                     .filter(line -> line.startsWith(OverloadCount.LINE_PREFIX))
                     .forEach(line -> addOverload(line.substring(OverloadCount.LINE_PREFIX.length()), details));
-            details.sizes.putAll(lines(answer, ": "));
+            Map<String, String> lines = lines(answer, ": ");
+            details.sizes.putAll(lines);
+            String secrets = lines.get("sessionSecrets");
+            if (secrets != null) {
+                details.protection =
+                        new ServerReport.Protection("true".equals(lines.get("isolation")), List.of(secrets.split(",")));
+            }
             return null; // standalone, still starting, or another release
         }
     }
@@ -238,7 +250,8 @@ final class ServerQuery {
                 tree,
                 List.copyOf(details.overload),
                 List.copyOf(details.lagging),
-                List.copyOf(details.advisories));
+                List.copyOf(details.advisories),
+                details.protection);
     }
 
     private ServerReport querySrvr(Address address, @Nullable Long sid, Details details) throws IOException {
@@ -274,7 +287,8 @@ final class ServerQuery {
                 details.sizes.containsKey("znodes") ? tree(details.sizes) : tree(srvrFields, more),
                 List.copyOf(details.overload),
                 List.copyOf(details.lagging),
-                List.copyOf(details.advisories));
+                List.copyOf(details.advisories),
+                details.protection);
     }
 
     private static @Nullable TreeUsage tree(Map<String, String> sizes) {

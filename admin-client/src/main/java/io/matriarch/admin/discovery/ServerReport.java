@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param overload the causes of overload since the server started; they are not warnings
  * @param lagging the IDs of the servers that are at least half a tick behind, if this is a Matriarch leader
  * @param advisories risks of the configuration; unlike warnings, they do not make an ensemble unhealthy
+ * @param protection the settings that protect applications from each other, or null if they are not reported
  */
 public record ServerReport(
         Address address,
@@ -51,7 +52,8 @@ public record ServerReport(
         @Nullable TreeUsage tree,
         List<OverloadCount> overload,
         List<Long> lagging,
-        List<String> advisories) {
+        List<String> advisories,
+        @Nullable Protection protection) {
     /** Orders servers by their votes. The greatest server wins an election in which all of them vote (ELECTION-3.3). */
     public static final Comparator<ServerReport> BY_VOTE = Comparator.comparingLong(ServerReport::epoch)
             .thenComparing(ServerReport::zxid)
@@ -62,6 +64,9 @@ public record ServerReport(
 
     /** Whether a server has the Keeper setting, the feature flags that it announces, and why flags are missing. */
     public record Keeper(boolean isEnabled, List<String> flags, String reason) {}
+
+    /** Whether a server has {@code matriarch.isolation}, and the fingerprints of its session secrets. The first secret issues passwords. */
+    public record Protection(boolean isolates, List<String> secrets) {}
 
     /** Creates a report without warnings. */
     public ServerReport(
@@ -97,7 +102,8 @@ public record ServerReport(
                 null,
                 List.of(),
                 List.of(),
-                List.of());
+                List.of(),
+                null);
     }
 
     static ServerReport unreachable(Address address, @Nullable Long sid, String failure) {
@@ -128,7 +134,8 @@ public record ServerReport(
                 tree,
                 overload,
                 lagging,
-                advisories);
+                advisories,
+                protection);
     }
 
     public boolean isLeading() {

@@ -18,6 +18,11 @@ public final class EnsembleLoad {
     /** The number of rows per measure that servers report. */
     public static final int MAX_ROWS = 50;
 
+    /** Explains a result that {@link #isRestricted}. */
+    public static final String RESTRICTION =
+            "Applications are isolated. All paths are listed only for an administrator's certificate,"
+                    + " and all clients also for a monitor's.";
+
     private static final String DESCENDANTS = "/**";
 
     private final Map<String, Rates> servers = new LinkedHashMap<>();
@@ -26,6 +31,8 @@ public final class EnsembleLoad {
     private final Map<String, Rates> hosts = new HashMap<>();
     private final Map<String, Rates> paths = new HashMap<>();
     private final Map<String, Rates> subtrees = new HashMap<>();
+
+    private volatile boolean isRestricted;
 
     private record Client(String address, String session, String server) {}
 
@@ -60,6 +67,15 @@ public final class EnsembleLoad {
 
     private static void merge(Map<String, Rates> sums, List<LoadReport.Row> rows, double seconds, boolean isLast) {
         rows.forEach(row -> sums.merge(row.name(), Rates.of(row.usage(), seconds, isLast), Rates::plus));
+    }
+
+    void restrict() {
+        isRestricted = true;
+    }
+
+    /** Whether a server has listed only the clients and paths that its isolation policy lets the caller see. */
+    public boolean isRestricted() {
+        return isRestricted;
     }
 
     public void fail(String server, String reason) {
@@ -156,6 +172,9 @@ public final class EnsembleLoad {
         put(root.putArray("clients"), clients(measure, limit));
         put(root.putArray("hosts"), hosts(measure, limit));
         put(root.putArray("paths"), paths(measure, limit));
+        if (isRestricted) {
+            root.put("restricted", true);
+        }
         ArrayNode missing = root.putArray("missing");
         failures.forEach(
                 (server, reason) -> missing.addObject().put("server", server).put("reason", reason));

@@ -33,15 +33,16 @@ public final class LoadQuery {
 
     /** Measures for about {@code seconds}. A server that fails is recorded in the result. */
     public EnsembleLoad measure(List<Address> servers, int seconds) throws InterruptedException {
+        EnsembleLoad load = new EnsembleLoad();
         Map<Address, FutureTask<List<LoadReport>>> queries = new LinkedHashMap<>();
         for (Address server : servers) {
-            FutureTask<List<LoadReport>> query = new FutureTask<>(() -> reports(server, seconds));
+            FutureTask<List<LoadReport>> query = new FutureTask<>(() -> reports(server, seconds, load::restrict));
             queries.put(server, query);
             Thread thread = new Thread(query, "load-query");
             thread.setDaemon(true);
             thread.start();
         }
-        EnsembleLoad load = new EnsembleLoad();
+
         for (Map.Entry<Address, FutureTask<List<LoadReport>>> query : queries.entrySet()) {
             String server = query.getKey().toString();
             try {
@@ -56,12 +57,15 @@ public final class LoadQuery {
         return load;
     }
 
-    private List<LoadReport> reports(Address server, int seconds) throws IOException {
+    private List<LoadReport> reports(Address server, int seconds, Runnable onRestricted) throws IOException {
         List<LoadReport> reports = new ArrayList<>();
         while (reports.size() < seconds) {
             String response = FourLetterWord.send(network, server, "busy");
             try {
                 reports.add(mapper.readValue(response, LoadReport.class));
+                if (mapper.readTree(response).path("restricted").asBoolean()) {
+                    onRestricted.run();
+                }
             } catch (JsonProcessingException e) {
                 throw new IOException("the response to 'busy' is not a complete load report", e);
             }

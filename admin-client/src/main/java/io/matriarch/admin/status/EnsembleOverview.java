@@ -244,4 +244,9 @@ public final class EnsembleOverview {
             return null;
         }
     }
+
+    /** Whether any member isolates applications. */
+    public boolean isIsolated() {
+        return new ProtectionSummary(ensemble).isolates();
+    }
 }

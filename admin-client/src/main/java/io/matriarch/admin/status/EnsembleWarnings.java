@@ -49,6 +49,7 @@ public final class EnsembleWarnings {
                 concerns.server(server, leader);
             }
         }
+        concerns.found.addAll(new ProtectionSummary(ensemble).warnings());
         concerns.clocks();
         concerns.versions();
         concerns.found.addAll(new KeeperSummary(ensemble).warnings());

@@ -61,6 +61,7 @@ public final class StatusJson {
         if (tree != null) {
             tree.writeTo(root.putObject("tree"));
         }
+        new ProtectionSummary(ensemble).writeTo(root);
         if (forecast != null) {
             forecast(root.putObject("ifLeaderDied"), forecast);
         }
@@ -98,6 +99,11 @@ public final class StatusJson {
         if (keeper != null) {
             keeper.flags().forEach(node.putArray("keeperFlags")::add);
             node.put("keeperReason", keeper.reason());
+        }
+        ServerReport.Protection protection = server.protection();
+        if (protection != null) {
+            node.put("isolation", protection.isolates());
+            protection.secrets().forEach(node.putArray("sessionSecrets")::add);
         }
         for (OverloadCount count : server.overload()) {
             overload(node.withArrayProperty("overload").addObject(), isRedacted ? count.redacted() : count);

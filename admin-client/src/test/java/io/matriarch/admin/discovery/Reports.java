@@ -157,10 +157,36 @@ public final class Reports {
                 null,
                 overload,
                 List.of(),
-                List.of());
+                List.of(),
+                null);
     }
 
     private static Address address(long sid) {
         return new Address("zk" + sid, 2181);
+    }
+
+    /** Returns {@code server} with these settings, and these fingerprints of its session secrets. */
+    public static ServerReport protecting(ServerReport server, boolean isolates, String... secrets) {
+        return new ServerReport(
+                server.address(),
+                server.sid(),
+                null,
+                server.version(),
+                server.role(),
+                server.isServing(),
+                server.epoch(),
+                server.zxid(),
+                server.clients(),
+                server.fsync(),
+                server.standing(),
+                0,
+                100,
+                List.of(),
+                null,
+                null,
+                List.of(),
+                List.of(),
+                List.of(),
+                new ServerReport.Protection(isolates, List.of(secrets)));
     }
 }

@@ -157,7 +157,8 @@ class SafeToStopTest {
                 null,
                 List.of(),
                 List.of(),
-                List.of());
+                List.of(),
+                null);
 
         assertThat(judge(ensemble(small, following(2, ZXID), leading(3, ZXID)), 2)
                         .reason())
@@ -187,7 +188,8 @@ class SafeToStopTest {
                 null,
                 List.of(),
                 List.of(1L),
-                List.of());
+                List.of(),
+                null);
         EnsembleReport all = ensemble(following(1, ZXID - 60), following(2, ZXID), leader);
 
         assertThat(judge(all, 2).isSafe()).isFalse();

@@ -9,6 +9,7 @@ import io.matriarch.admin.status.EnsembleWarnings;
 import io.matriarch.admin.status.FailoverForecast;
 import io.matriarch.admin.status.Headline;
 import io.matriarch.admin.status.KeeperSummary;
+import io.matriarch.admin.status.ProtectionSummary;
 import io.matriarch.admin.status.ServerRelease;
 import io.matriarch.admin.status.TreeSummary;
 import io.matriarch.cli.terminal.Columns;
@@ -60,6 +61,11 @@ final class StatusText {
         if (keeper != null) {
             out.println();
             printWrapped("", keeper);
+        }
+        String protection = new ProtectionSummary(ensemble).text();
+        if (protection != null) {
+            out.println();
+            printWrapped("", protection);
         }
         answered.forEach(this::overload);
         for (String advisory : EnsembleWarnings.advisories(ensemble)) {

@@ -29,6 +29,9 @@ final class TopText {
             table(out, "path", load.paths(measure, limit));
             out.println();
         }
+        if (load.isRestricted()) {
+            out.println("NOTE: " + EnsembleLoad.RESTRICTION);
+        }
         load.failures().forEach((server, reason) -> out.println("WARNING: " + server + " is not included: " + reason));
     }
 

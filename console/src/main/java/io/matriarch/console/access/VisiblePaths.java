@@ -93,6 +93,9 @@ public final class VisiblePaths {
             String undecided = firstNotReadable(path);
             if (undecided != null && !known.containsKey(undecided)) {
                 level.add(undecided);
+            } else if (known.get(undecided) == Access.ABSENT && !known.containsKey(path)) {
+                // A private subtree may start below a missing znode.
+                level.add(path);
             }
         }
         return level;
@@ -103,7 +106,7 @@ public final class VisiblePaths {
             return false;
         }
         String obstacle = firstNotReadable(path);
-        return obstacle == null || known.get(obstacle) == Access.ABSENT;
+        return obstacle == null || (known.get(obstacle) == Access.ABSENT && known.get(path) == Access.ABSENT);
     }
 
     /** Returns the first znode from the root down to {@code path} that is not known to be readable, or null. */

@@ -30,6 +30,9 @@ public final class Clients {
     /** Names the words of all views, so that one rolling restart is enough. */
     private static final String WHITELIST_ADVICE = "Append cons,dump,busy,wchc to the value of 4lw.commands.whitelist.";
 
+    public static final String ONLY_OWN_SERVER =
+            "with isolation, the built-in console lists only the clients of its own server";
+
     private static final int MAX_LISTED = 1000;
     public static final int MAX_EPHEMERALS = 100;
 
@@ -111,7 +114,15 @@ public final class Clients {
         before = now;
         List<String> omissions = new ArrayList<>(overview.omissions());
         if (!silent.isEmpty()) {
-            omissions.add("No client list from " + String.join(", ", silent) + ". " + WHITELIST_ADVICE);
+            omissions.add("No client list from " + String.join(", ", silent) + ". "
+                    + (server != null && server.isolates() && !found.isEmpty()
+                            ? "With isolation, the built-in console lists only the clients of its own server."
+                            : WHITELIST_ADVICE));
+        }
+        if (server == null && overview.isIsolated()) {
+            omissions.add(
+                    "The servers list other applications' clients only if the console has the certificate"
+                            + " of an administrator or a monitor.");
         }
         if (dump == null && silent.size() < overview.answering().size()) {
             omissions.add("No server lists its ephemeral znodes. " + WHITELIST_ADVICE);
@@ -252,8 +263,11 @@ public final class Clients {
                 throw new ApiException(
                         403,
                         "NOAUTH",
-                        "closing a session requires all permissions on the root znode; if ACLs or required authentication restrict clients,"
-                                + " it requires the super user or a user that the root's ACL names");
+                        server.isolates()
+                                ? "applications are isolated, so only an administrator can close a session"
+                                : "closing a session requires all permissions on the root znode;"
+                                        + " if ACLs or required authentication restrict clients,"
+                                        + " it requires the super user or a user that the root's ACL names");
         };
     }
 

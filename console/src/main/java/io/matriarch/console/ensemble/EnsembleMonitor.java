@@ -102,6 +102,9 @@ public final class EnsembleMonitor {
         }
         root.put("hiddenPaths", ranked.size() - shown.size());
         ArrayNode omissions = omissions(root, now);
+        if (root.path("restricted").asBoolean()) {
+            omissions.add(EnsembleLoad.RESTRICTION);
+        }
         for (JsonNode missing : root.path("missing")) {
             String server = missing.path("server").asText();
             if (now.answering().stream().anyMatch(address -> address.toString().equals(server))) {

@@ -1,5 +1,8 @@
 package io.matriarch.server.admin;
 
+import io.matriarch.core.isolation.IsolationPolicy;
+import io.matriarch.core.isolation.IsolationRule;
+import io.matriarch.core.peer.PeerInspection;
 import io.matriarch.core.request.AclChecks;
 import io.matriarch.core.request.acl.OperatorAccess;
 import io.matriarch.core.tree.DataTree;
@@ -8,6 +11,9 @@ import io.matriarch.server.config.ClientTlsSettings;
 import io.matriarch.server.config.QuorumTls;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.http.HttpRequest;
+import io.matriarch.server.internal.inspection.CallerAccess;
+import io.matriarch.server.internal.inspection.GuardedServer;
+import io.matriarch.server.internal.inspection.VisibleEntries;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Id;
 import io.matriarch.wire.Permission;
@@ -16,7 +22,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,15 +33,23 @@ import org.jspecify.annotations.Nullable;
  * <p>An <em>administrator</em> is the super user, or an identity to which the root's ACL grants all permissions by name. Administrators
  * are exempt from the policy. Methods that take a tree must be called on the event loop. None of them scans the tree.
  *
+ * <p>With {@code matriarch.isolation}, {@link CallerAccess} decides instead. The root's ACL, the whitelist and {@code
+ * admin.enforceClientAccess} then exempt nobody.
+ *
  * <p>The rules for each command are in docs/reference/security.md.
  */
 final class AdminCaller {
     /** The end of every error message for a request that the policy denies. */
-    static final String REMEDY = "Send 'Authorization: digest USER:PASSWORD' for the super user"
+    private static final String REMEDY = "Send 'Authorization: digest USER:PASSWORD' for the super user"
             + " (DigestAuthenticationProvider.superDigest) or for a user to whom the ACL of / grants all permissions by name,"
             + " or present such a user's client certificate over HTTPS. SASL does not identify a caller on this port."
             + " admin.enforceClientAccess=false disables this check.";
 
+    private static final String ISOLATED = "applications are isolated, and the caller is not an administrator";
+    private static final String ISOLATED_FROM_MONITORING = ISOLATED + " or a monitor";
+    private static final String ISOLATED_REMEDY =
+            "Present a client certificate over HTTPS, or send 'Authorization: digest USER:PASSWORD',"
+                    + " for the superuser or for an identity that has the role in " + IsolationPolicy.PATH + ".";
     private static final String IP = "ip";
     private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.\\d{1,3}){3}|\\[?(::|(0:){7})1]?");
 
@@ -41,14 +57,18 @@ final class AdminCaller {
     private final OperatorAccess access;
     private final String address;
     private final boolean isLocal;
+    private final Supplier<@Nullable IsolationPolicy> policy;
     private final List<Id> identities = new ArrayList<>();
+    private long issuedSeconds = IsolationPolicy.NOT_ISSUED;
 
     /**
      * Creates a caller without identities.
      *
+     * @param policy returns the current isolation policy, or null while the tree is not loaded
      * @param isLocal whether the caller runs on this machine
      */
-    AdminCaller(ServerConfig config, String address, boolean isLocal) {
+    AdminCaller(ServerConfig config, Supplier<@Nullable IsolationPolicy> policy, String address, boolean isLocal) {
+        this.policy = policy;
         this.config = config;
         this.access = new OperatorAccess(config.znodes(), config.clientAccess().rules());
         this.address = address;
@@ -59,20 +79,25 @@ final class AdminCaller {
      * Returns the sender of {@code request}, identified only by its certificate. Compat: a trusted proxy may set X-Forwarded-For. Only the
      * last address counts, because the sender chooses all others.
      */
-    static AdminCaller at(ServerConfig config, HttpRequest request) {
+    static AdminCaller at(ServerConfig config, GuardedServer server, HttpRequest request) {
         String forwarded = config.admin().isForwardedTrusted() ? request.lastHeader("X-Forwarded-For") : null;
         boolean isPeerLocal = request.remote().getAddress().isLoopbackAddress();
         if (forwarded == null) {
-            return new AdminCaller(config, request.remote().getAddress().getHostAddress(), isPeerLocal)
-                    .with(request.identities());
+            return new AdminCaller(
+                            config,
+                            server::isolationPolicy,
+                            request.remote().getAddress().getHostAddress(),
+                            isPeerLocal)
+                    .with(request.identities())
+                    .issuedAt(request.issuedSeconds());
         }
         String address = forwarded.substring(forwarded.lastIndexOf(',') + 1).strip();
-        return new AdminCaller(config, address, isPeerLocal && isLoopback(address));
+        return new AdminCaller(config, server::isolationPolicy, address, isPeerLocal && isLoopback(address));
     }
 
     /** Returns the sender of {@code request} as a client: identified by its address, and by its credentials if they are valid. */
-    static AdminCaller asClient(ServerConfig config, HttpRequest request) {
-        AdminCaller caller = at(config, request).withAddress();
+    static AdminCaller asClient(ServerConfig config, GuardedServer server, HttpRequest request) {
+        AdminCaller caller = at(config, server, request).withAddress();
         caller.authenticate(request.header("Authorization"));
         return caller;
     }
@@ -81,6 +106,26 @@ final class AdminCaller {
     AdminCaller with(List<Id> verified) {
         identities.addAll(verified);
         return this;
+    }
+
+    /** Sets the Unix time at which the validity of the caller's certificate starts. */
+    AdminCaller issuedAt(long seconds) {
+        issuedSeconds = seconds;
+        return this;
+    }
+
+    /** Returns the caller's role under the isolation policy of this moment. May be called from any thread. */
+    CallerAccess role() {
+        return new CallerAccess(config, policy.get(), address, identities, issuedSeconds);
+    }
+
+    boolean isIsolated() {
+        return CallerAccess.isolates(config);
+    }
+
+    /** Whether any rule beyond ZooKeeper's applies to the callers of this server. */
+    static boolean isEnforced(ServerConfig config) {
+        return config.admin().enforcesClientAccess() || CallerAccess.isolates(config);
     }
 
     boolean isAnonymous() {
@@ -124,19 +169,60 @@ final class AdminCaller {
 
     /** Whether the caller has all permissions on the root, which is all that ZooKeeper requires for snapshot and restore. */
     boolean controlsRoot(DataTree tree) {
-        return has(Permission.ALL, aclOf(tree, "/"));
+        return isIsolated() ? role().mayAdminister() : has(Permission.ALL, aclOf(tree, "/"));
     }
 
     /** Whether the caller is an administrator, or the policy is disabled. */
     boolean isExempt(DataTree tree) {
+        if (isIsolated()) {
+            return role().mayAdminister();
+        }
         return !config.admin().enforcesClientAccess() || access.isAdministrator(aclOf(tree, "/"), identities);
     }
 
     /** Whether the caller is exempt, or could send the four-letter word to a client port. Such words need no authentication. */
     boolean isExempt(DataTree tree, @Nullable String word) {
+        return isExempt(tree) || (!isIsolated() && canSend(word));
+    }
+
+    private boolean canSend(@Nullable String word) {
         Set<String> whitelist = config.fourLetterWords();
-        return isExempt(tree)
-                || (word != null && (whitelist.contains("*") || whitelist.contains(word)) && canConnect());
+        return word != null && (whitelist.contains("*") || whitelist.contains(word)) && canConnect();
+    }
+
+    /** Returns why the isolation policy does not let the caller administer the server, or null if it does. */
+    @Nullable
+    String whyNotAdminister() {
+        return role().mayAdminister() ? null : ISOLATED;
+    }
+
+    /** Returns why the isolation policy does not let the caller see all clients and digests, or null if it does. */
+    @Nullable
+    String whyNotMonitor() {
+        return role().mayMonitor() ? null : ISOLATED_FROM_MONITORING;
+    }
+
+    /** Returns why the caller may not read the server's settings, or null if it may. {@code word} is the equivalent four-letter word. */
+    @Nullable
+    String whyNotReadSettings(DataTree tree, @Nullable String word) {
+        if (isIsolated()) {
+            return canSend(word) ? null : whyNotMonitor();
+        }
+        return isExempt(tree, word) ? null : whyNotOperate(tree);
+    }
+
+    /** Returns why the caller may not request the listing of {@code word}, or null if it may. */
+    @Nullable
+    String whyNotList(DataTree tree, String word) {
+        String reason = isExempt(tree, word) ? null : whyNotAdmitted();
+        return reason != null && isIsolated() ? whyNotMonitor() : reason;
+    }
+
+    /** Returns the entries that the caller may see in the listing of {@code word}. */
+    VisibleEntries entries(PeerInspection core, String word) {
+        return isIsolated()
+                ? role().entries(core)
+                : new VisibleEntries(session -> true, visiblePaths(core.tree(), word));
     }
 
     /** Whether the caller can reach a client port that requires no certificate. */
@@ -165,17 +251,20 @@ final class AdminCaller {
                 : "the client ports require a certificate or listen only on loopback, and the caller is not an administrator";
     }
 
-    /** Returns why the caller may not change statistics or read the server's settings, or null if it may. Ignores exemptions. */
+    /** Returns why the caller may not change statistics, or null if it may. Ignores exemptions. */
     @Nullable
     String whyNotOperate(DataTree tree) {
+        if (isIsolated()) {
+            return whyNotAdminister();
+        }
         return controlsRoot(tree) ? whyNotAdmitted() : "the ACL of / restricts access";
     }
 
     /** Returns why the caller may not read the whole database, or null if it may. */
     @Nullable
     String whyNotReadAll(DataTree tree) {
-        if (isExempt(tree)) {
-            return null;
+        if (isIsolated() || isExempt(tree)) {
+            return whyNotAdminister();
         }
         return checksAcls() && tree.aclRestrictions().hasConfidential()
                 ? "ACLs restrict reading some znodes"
@@ -185,8 +274,8 @@ final class AdminCaller {
     /** Returns why the caller may not change or delete arbitrary znodes, or null if it may. */
     @Nullable
     String whyNotChangeAll(DataTree tree) {
-        if (isExempt(tree)) {
-            return null;
+        if (isIsolated() || isExempt(tree)) {
+            return whyNotAdminister();
         }
         // The configuration znode is read-only in every tree, and the server maintains its data.
         int reserved = aclOf(tree, DataTree.CONFIG).equals(Acl.READ) && tree.aclUses(Acl.READ) == 1 ? 1 : 0;
@@ -211,11 +300,14 @@ final class AdminCaller {
         return config.znodes().aclChecks() != AclChecks.SKIPPED;
     }
 
-    /** Returns an {@code ip} id in some ACL that matches {@code other} but not this caller, or null if there is none. */
+    /** Returns an {@code ip} id in an ACL or the isolation policy that matches {@code other} but not this caller, or null. */
     @Nullable
     Id addressOnlyOf(AdminCaller other, DataTree tree) {
-        return tree.aclRestrictions()
-                .addresses()
+        Stream<Id> ofPolicy = access.policyOf(tree).rules().stream()
+                .filter(rule -> !(rule instanceof IsolationRule.Revocation))
+                .map(IsolationRule::identity)
+                .filter(id -> IP.equals(id.scheme()));
+        return Stream.concat(tree.aclRestrictions().addresses(), ofPolicy)
                 .filter(id -> {
                     List<Acl> acl = List.of(new Acl(Permission.READ, id));
                     return other.has(Permission.READ, acl) && !has(Permission.READ, acl);
@@ -226,7 +318,7 @@ final class AdminCaller {
 
     /**
      * Returns a filter for the paths that the caller could discover as a client: it may read the znode, if that exists, and all its
-     * ancestors. The filter is valid until the tree changes.
+     * ancestors. The filter is valid until the tree changes. It knows nothing of the isolation policy; see {@link #entries}.
      *
      * @param word the four-letter word that lists the same paths without any check
      */
@@ -260,7 +352,11 @@ final class AdminCaller {
 
     /** Returns the error message for a request that the policy denies for {@code reason}. */
     static String denial(String reason) {
-        return "Not authorized: " + reason + ". " + REMEDY;
+        return "Not authorized: " + withRemedy(reason);
+    }
+
+    static String withRemedy(String reason) {
+        return reason + ". " + (reason.startsWith(ISOLATED) ? ISOLATED_REMEDY : REMEDY);
     }
 
     /** Signals that the policy denies a request that is already in progress. */

@@ -10,12 +10,14 @@ import io.matriarch.server.http.HttpAnswer;
 import io.matriarch.server.http.HttpHandler;
 import io.matriarch.server.http.HttpRequest;
 import io.matriarch.server.internal.Internal;
+import io.matriarch.server.internal.inspection.CallerAccess;
 import io.matriarch.server.metrics.MetricsCollector;
 import io.matriarch.server.tls.CallerCertificates;
 import io.matriarch.wire.Id;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -49,6 +51,19 @@ public final class AdminPort implements HttpHandler {
     /** Commands whose response grows with the number of connections, sessions or watches. */
     private static final Set<String> LISTINGS =
             Set.of("connections", "dump", "session_record", "stats", "watches", "watches_by_path");
+
+    /** The routes that do not depend on the caller, unless applications are isolated. */
+    private static final Set<String> ANONYMOUS = Set.of("/livez", "/readyz", "/leader", "/stopping", "/metrics");
+
+    /** The commands that appear in the audit log. */
+    private static final Set<String> AUDITED = Set.of(
+            "connection_stat_reset",
+            "observer_connection_stat_reset",
+            "restore",
+            "set_trace_mask",
+            "shed_connections",
+            "snapshot",
+            "stat_reset");
 
     private final ResponseQueue listings = new ResponseQueue();
     private final AdminSettings settings;
@@ -88,6 +103,24 @@ public final class AdminPort implements HttpHandler {
     @Override
     public CompletableFuture<HttpAnswer> answer(HttpRequest request) {
         AskedServer running = server;
+        return identified(request, running, () -> route(request, running));
+    }
+
+    /** Responds to a scrape on the metrics port, which identifies its callers as this port does. */
+    @Internal
+    public CompletableFuture<HttpAnswer> answerOnMetricsPort(HttpRequest request) {
+        AskedServer running = server;
+        return identified(request, running, () -> scrape(request, running));
+    }
+
+    private static CompletableFuture<HttpAnswer> scrape(HttpRequest request, @Nullable AskedServer running) {
+        return running == null
+                ? MetricsCollector.scrape(null, false)
+                : MetricsCollector.scrape(
+                        running.measured(), Commands.roleOf(running, request).mayMonitor());
+    }
+
+    private CompletableFuture<HttpAnswer> route(HttpRequest request, @Nullable AskedServer running) {
         return switch (request.path()) {
             case "/livez" -> health.live(running);
             case "/readyz" -> health.ready(running);
@@ -97,25 +130,68 @@ public final class AdminPort implements HttpHandler {
                 running != null && MetricsPort.requireTls(running.config().metricsPorts())
                         ? CompletableFuture.completedFuture(
                                 HttpAnswer.text(404, "metrics are served only on metricsProvider.httpsPort\n"))
-                        : MetricsCollector.scrape(running == null ? null : running.measured());
-            default ->
-                identities(request).thenCompose(identities -> {
-                    request.identify(identities);
-                    return ConsolePage.isAt(request.path())
-                            ? console.answer(request, running)
-                            : command(request, running);
-                });
+                        : scrape(request, running);
+            default -> ConsolePage.isAt(request.path()) ? console.answer(request, running) : audited(request, running);
         };
     }
 
-    /** A browser also presents its certificate for requests that another website makes. The console has its own check for those. */
-    private CompletableFuture<List<Id>> identities(HttpRequest request) {
+    /** Verifies the caller's certificate where it matters, and then runs {@code handler} unless the caller is revoked. */
+    private CompletableFuture<HttpAnswer> identified(
+            HttpRequest request, @Nullable AskedServer running, Supplier<CompletableFuture<HttpAnswer>> handler) {
+        boolean isolates = running != null && CallerAccess.isolates(running.config());
+        boolean isOfHolder = isOfHolder(request);
+        CompletableFuture<List<Id>> verified =
+                certificates != null && (isolates || (isOfHolder && !ANONYMOUS.contains(request.path())))
+                        ? certificates.identities(request.certificates(), request.remote(), BlockingWork.THREADS)
+                        : CompletableFuture.completedFuture(List.of());
+        return verified.thenCompose(identities -> {
+            request.identify(isOfHolder ? identities : List.of());
+            return running != null && isolates
+                    ? RevocationGuard.answer(running, request, identities, handler)
+                    : handler.get();
+        });
+    }
+
+    /**
+     * Whether the holder of the certificate has made the request. A browser also presents its certificate for requests that another website
+     * makes. The console has its own check for those.
+     */
+    private boolean isOfHolder(HttpRequest request) {
         String site = request.header("Sec-Fetch-Site");
         boolean isForeign = request.header("Origin") != null || "cross-site".equals(site) || "same-site".equals(site);
         boolean isOfProxy = settings.isForwardedTrusted() && request.header("X-Forwarded-For") != null;
-        return certificates == null || isOfProxy || (isForeign && !ConsolePage.isAt(request.path()))
-                ? CompletableFuture.completedFuture(List.of())
-                : certificates.identities(request.certificates(), request.remote(), BlockingWork.THREADS);
+        return !isOfProxy && (!isForeign || ConsolePage.isAt(request.path()));
+    }
+
+    /** Runs a command, and records it in the audit log if it changes the server or copies the database. */
+    private CompletableFuture<HttpAnswer> audited(HttpRequest request, @Nullable AskedServer running) {
+        CompletableFuture<HttpAnswer> response = command(request, running);
+        String prefix = settings.commandUrl() + "/";
+        String name =
+                request.path().startsWith(prefix) ? primaryName(request.path().substring(prefix.length())) : "";
+        boolean isForecast = name.equals("restore") && request.method().equals("GET");
+        if (running == null || !AUDITED.contains(name) || isForecast) {
+            return response;
+        }
+        CallerAccess caller = Commands.roleOf(running, request);
+        return response.whenComplete(
+                (answer, failure) -> running.audit(caller, name, failure == null && isSuccess(answer)));
+    }
+
+    private static String primaryName(String name) {
+        Command command = Commands.named(name);
+        if (command != null) {
+            return command.names().get(0);
+        }
+        return ShedCommand.isNamed(name)
+                ? ShedCommand.NAMES.get(0)
+                : Objects.requireNonNullElse(DatabaseCommands.named(name), name);
+    }
+
+    /** Compat: many errors have the status 200. */
+    private static boolean isSuccess(HttpAnswer answer) {
+        return answer.status() == 200
+                && (answer.file() != null || answer.body().asUtf8().contains("\"error\" : null"));
     }
 
     private CompletableFuture<HttpAnswer> command(HttpRequest request, @Nullable AskedServer running) {
@@ -157,7 +233,7 @@ public final class AdminPort implements HttpHandler {
                             json(200, isAnswering ? Command.page(name, Map.of()) : Command.notServing(name)));
         }
         Command.Guard guard = command.guard();
-        CompletableFuture<Optional<HttpAnswer>> checked = guard == null || !settings.enforcesClientAccess()
+        CompletableFuture<Optional<HttpAnswer>> checked = guard == null || !AdminCaller.isEnforced(running.config())
                 ? CompletableFuture.completedFuture(Optional.empty())
                 : Command.ask(running, now -> refusal(guard, name, request, now));
         Map<String, Object> tooLate = Command.page(
@@ -189,7 +265,7 @@ public final class AdminPort implements HttpHandler {
         int status =
                 request.header("Authorization") == null && request.identities().isEmpty() ? 401 : 403;
         return Optional.ofNullable(guard.whyNot(
-                        AdminCaller.asClient(now.config(), request),
+                        AdminCaller.asClient(now.config(), now, request),
                         now.inspection().tree()))
                 .map(reason -> DatabaseCommands.error(status, name, AdminCaller.denial(reason)));
     }
@@ -210,11 +286,11 @@ public final class AdminPort implements HttpHandler {
         return CompletableFuture.completedFuture(answer);
     }
 
-    /** Returns a filter for the paths that a caller could discover as a client, or with the four-letter word {@code busy}. */
+    /** Returns a filter for the paths that a caller could discover as a client, or with the word {@code busy}, without isolation. */
     @Internal
     public static Predicate<String> visiblePaths(
             ServerConfig config, DataTree tree, InetAddress address, List<Id> identities) {
-        return new AdminCaller(config, address.getHostAddress(), address.isLoopbackAddress())
+        return new AdminCaller(config, tree::isolation, address.getHostAddress(), address.isLoopbackAddress())
                 .withAddress()
                 .with(identities)
                 .visiblePaths(tree, "busy");
@@ -223,12 +299,12 @@ public final class AdminPort implements HttpHandler {
     /** Returns why a local caller without credentials may not run a command that ZooKeeper would run, or null if it may run all. */
     @Internal
     public static @Nullable String whyRestricted(ServerConfig config, DataTree tree) {
-        AdminCaller caller = new AdminCaller(config, "127.0.0.1", true).withAddress();
+        AdminCaller caller = new AdminCaller(config, tree::isolation, "127.0.0.1", true).withAddress();
         String reason = caller.whyNotReadAll(tree);
         if (reason == null) {
             reason = caller.whyNotChangeAll(tree);
         }
-        return reason == null ? null : reason + ". " + AdminCaller.REMEDY;
+        return reason == null ? null : AdminCaller.withRemedy(reason);
     }
 
     /** Returns the size of the largest tree that {@code restore} accepts. */

@@ -9,16 +9,18 @@ import io.matriarch.server.internal.inspection.ConnectionStatus;
 import io.matriarch.server.internal.inspection.EphemeralList;
 import io.matriarch.server.internal.inspection.MonitoredServer;
 import io.matriarch.server.internal.inspection.ReportLimit;
+import io.matriarch.server.internal.inspection.VisibleEntries;
 import io.matriarch.server.link.PeerCertificate;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import java.util.function.LongFunction;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Builds the fields of the admin commands that list connections, sessions, ephemeral znodes and watches. */
@@ -29,7 +31,7 @@ final class ClientReports {
         BRIEF,
         WITHOUT_SESSION_ID,
         FULL,
-        /** For administrators: the client port reveals no identity of another client. */
+        /** For administrators and monitors: the client port reveals no identity of another client. */
         WITH_CERTIFICATE
     }
 
@@ -73,7 +75,7 @@ final class ClientReports {
     }
 
     /** Copies the state on the event loop. Like those of the other listings, the result builds the fields on any thread. */
-    static Supplier<Map<String, Object>> dump(MonitoredServer.View state, Predicate<String> isVisible) {
+    static Supplier<Map<String, Object>> dump(MonitoredServer.View state, VisibleEntries visible) {
         PeerInspection inspection = state.inspection();
         List<Expiry> local = inspection.clients().localExpiries();
         List<Expiry> global = inspection.expiries();
@@ -81,16 +83,12 @@ final class ClientReports {
         EphemeralList ephemerals = new EphemeralList(inspection.tree(), limit.entries(), limit.chars());
         ephemerals.copyPaths(ReportLimit.MAX_ENTRIES);
         Lists<Long, String> owned = new Lists<>();
-        ephemerals.paths().forEach((owner, paths) -> {
-            int before = paths.size();
-            paths.removeIf(isVisible.negate());
-            owned.hidden += before - paths.size();
-        });
+        owned.hidden = ephemerals.retain(visible);
         owned.leftOut = ephemerals.omitted();
         return () -> {
             Lists<Long, Long> expiring = new Lists<>();
-            addTo(expiring, local == null ? List.of() : local);
-            addTo(expiring, global == null ? List.of() : global);
+            addTo(expiring, Objects.requireNonNullElse(visible.expiries(local), List.of()));
+            addTo(expiring, Objects.requireNonNullElse(visible.expiries(global), List.of()));
             ephemerals.paths().forEach((owner, paths) -> paths.forEach(path -> owned.add(owner, path)));
             Map<String, Object> fields = expiring.as("expiry_time_to_session_ids");
             fields.putAll(owned.as("session_id_to_ephemeral_paths"));
@@ -115,23 +113,23 @@ final class ClientReports {
         return fields;
     }
 
-    static Supplier<Map<String, Object>> watches(MonitoredServer.View state, Predicate<String> isVisible) {
+    static Supplier<Map<String, Object>> watches(MonitoredServer.View state, VisibleEntries visible) {
         ReportLimit limit = ReportLimit.of(state.inspection());
         WatchList list = state.inspection().clients().watchesByConnection(limit.entries());
-        return grouped("session_id_to_watched_paths", list, limit, isVisible, list::sessionId, list::path);
+        return grouped("session_id_to_watched_paths", list, limit, visible, list::sessionId, list::path);
     }
 
-    static Supplier<Map<String, Object>> watchesByPath(MonitoredServer.View state, Predicate<String> isVisible) {
+    static Supplier<Map<String, Object>> watchesByPath(MonitoredServer.View state, VisibleEntries visible) {
         ReportLimit limit = ReportLimit.of(state.inspection());
         WatchList list = state.inspection().clients().watchesByPath(limit.entries(), false);
-        return grouped("path_to_session_ids", list, limit, isVisible, list::path, list::sessionId);
+        return grouped("path_to_session_ids", list, limit, visible, list::path, list::sessionId);
     }
 
     private static <K, V> Supplier<Map<String, Object>> grouped(
             String field,
             WatchList list,
             ReportLimit limit,
-            Predicate<String> isVisible,
+            VisibleEntries visible,
             IntFunction<K> keys,
             IntFunction<V> values) {
         int count = 0;
@@ -139,16 +137,14 @@ final class ClientReports {
         while (count < list.size() && chars < limit.chars()) {
             chars += list.path(count++).length();
         }
-        boolean[] isShown = new boolean[count];
-        for (int i = 0; i < isShown.length; i++) {
-            isShown[i] = isVisible.test(list.path(i));
-        }
+        int listed = count;
+        BitSet shown = visible.watches(list, listed);
         return () -> {
             Lists<K, V> lists = new Lists<>();
-            for (int i = 0; i < isShown.length; i++) {
-                lists.addIf(isShown[i], keys.apply(i), values.apply(i));
+            for (int i = 0; i < listed; i++) {
+                lists.addIf(shown.get(i), keys.apply(i), values.apply(i));
             }
-            lists.leftOut += list.totals().watches() - isShown.length;
+            lists.leftOut += list.totals().watches() - listed;
             return lists.as(field);
         };
     }

@@ -3,13 +3,13 @@ package io.matriarch.server.admin;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.server.http.BlockingWork;
 import io.matriarch.server.http.HttpRequest;
+import io.matriarch.server.internal.inspection.VisibleEntries;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -57,22 +57,27 @@ record Command(
      * @param word the equivalent four-letter word, which opens the command if it is whitelisted; null if there is none
      */
     Command forOperators(@Nullable String word) {
-        return new Command(
-                names,
-                needsService,
-                answerer,
-                (caller, tree) -> caller.isExempt(tree, word) ? null : caller.whyNotOperate(tree));
+        return guardedBy((caller, tree) -> caller.isExempt(tree, word) ? null : caller.whyNotOperate(tree));
+    }
+
+    /** Like {@link #forOperators}, for a command that only reads the server's settings. */
+    Command ofSettings(@Nullable String word) {
+        return guardedBy((caller, tree) -> caller.whyNotReadSettings(tree, word));
+    }
+
+    Command guardedBy(Guard other) {
+        return new Command(names, needsService, answerer, other);
     }
 
     /**
-     * Creates a command that lists znode paths. {@code reader} receives a filter for the paths that the caller may see.
+     * Creates a command that lists znode paths. {@code reader} receives a filter for the entries that the caller may see.
      *
      * @param word the equivalent four-letter word, which opens the command if it is whitelisted
      */
     static Command ofPaths(
             String names,
             String word,
-            BiFunction<AskedServer.Now, Predicate<String>, Supplier<Map<String, Object>>> reader) {
+            BiFunction<AskedServer.Now, VisibleEntries, Supplier<Map<String, Object>>> reader) {
         return new Command(
                 List.of(names.split(" ")),
                 true,
@@ -80,9 +85,8 @@ record Command(
                         server,
                         now -> reader.apply(
                                 now,
-                                AdminCaller.asClient(now.config(), request)
-                                        .visiblePaths(now.inspection().tree(), word))),
-                (caller, tree) -> caller.isExempt(tree, word) ? null : caller.whyNotAdmitted());
+                                AdminCaller.asClient(now.config(), now, request).entries(now.inspection(), word))),
+                (caller, tree) -> caller.whyNotList(tree, word));
     }
 
     /** Creates a command that needs a serving server and reads its state once, on the event loop. */

@@ -4,6 +4,7 @@ import io.matriarch.core.request.ClientServiceMetrics;
 import io.matriarch.server.admin.ClientReports.ConnectionDetail;
 import io.matriarch.server.http.BlockingWork;
 import io.matriarch.server.http.HttpRequest;
+import io.matriarch.server.internal.inspection.CallerAccess;
 import io.matriarch.server.internal.inspection.ConnectionStatus;
 import io.matriarch.wire.Id;
 import java.util.Collections;
@@ -33,16 +34,16 @@ final class Commands {
                     "dirs", (server, request) -> blocking(() -> ServerReports.directorySizes(server.config()))),
             Command.ofPaths("dump", "dump", ClientReports::dump),
             Command.always("environment env envi", (server, request) -> blocking(ServerReports::environment))
-                    .forOperators("envi"),
+                    .ofSettings("envi"),
             Command.always(
                     "get_trace_mask gtmk",
                     (server, request) -> Command.ask(server, now -> Map.of(TRACE_MASK, now.traceMask()))),
-            Command.ofService("hash", ServerReports::digests),
+            Command.ofService("hash", ServerReports::digests).guardedBy((caller, tree) -> caller.whyNotMonitor()),
             Command.ofService(
                             "initial_configuration icfg",
                             (server, request) -> done(
                                     Collections.singletonMap("initial_configuration", server.initialConfiguration())))
-                    .forOperators(null),
+                    .ofSettings(null),
             Command.ofService(
                     "is_read_only isro",
                     now -> Map.of("read_only", now.statusSnapshot().isReadOnly())),
@@ -52,7 +53,9 @@ final class Commands {
             Command.ofService("leader lead", (server, request) -> EnsembleReports.leader(server)),
             Command.always(
                     "monitor mntr",
-                    (server, request) -> server.measured().readings().thenApply(readings -> readings.monitorFields())),
+                    (server, request) -> server.measured().readings().thenApply(readings -> readings.forCaller(
+                                    roleOf(server, request).mayMonitor())
+                            .monitorFields())),
             Command.ofService("observer_connection_stat_reset orst", now -> {
                         now.resetObservers();
                         return Map.of();
@@ -60,7 +63,7 @@ final class Commands {
                     .forOperators(null),
             Command.ofService("observers obsr", Commands::observers),
             Command.ofService("ruok", now -> Map.of()),
-            Command.ofService("server_stats srvr", (server, request) -> ServerReports.statistics(server, false)),
+            Command.ofService("server_stats srvr", (server, request) -> ServerReports.statistics(server, null)),
             SessionHistoryCommand.COMMAND,
             SessionRecordCommand.COMMAND,
             Command.always(
@@ -72,12 +75,13 @@ final class Commands {
                         return Map.of();
                     })
                     .forOperators("srst"),
-            Command.ofService("stats stat", (server, request) -> ServerReports.statistics(server, true)),
+            Command.ofService(
+                    "stats stat", (server, request) -> ServerReports.statistics(server, roleOf(server, request))),
             Command.always(
                             "system_properties sysp",
                             (server, request) ->
                                     CompletableFuture.supplyAsync(ServerReports::systemProperties, BlockingWork.WRITER))
-                    .forOperators(null),
+                    .ofSettings(null),
             Command.always("version", (server, request) -> done(ServerReports.version())),
             Command.ofService("voting_view", EnsembleReports::votingView),
             Command.ofService("watch_summary wchs", ClientReports::watchSummary),
@@ -103,6 +107,11 @@ final class Commands {
         return ALL.stream().map(command -> command.names().get(0)).collect(Collectors.toList());
     }
 
+    /** Returns the role of the sender of {@code request}. */
+    static CallerAccess roleOf(AskedServer server, HttpRequest request) {
+        return AdminCaller.asClient(server.config(), server, request).role();
+    }
+
     private static CompletableFuture<Map<String, Object>> done(Map<String, Object> fields) {
         return CompletableFuture.completedFuture(fields);
     }
@@ -126,11 +135,15 @@ final class Commands {
 
     /** Omits the session ids for a caller that could not open a session, because an id is enough to take over a session. */
     private static Supplier<Map<String, Object>> connections(AskedServer.Now now, HttpRequest request) {
-        AdminCaller caller = AdminCaller.asClient(now.config(), request);
-        boolean showsIds = caller.whyNotAdmitted() == null
+        AdminCaller caller = AdminCaller.asClient(now.config(), now, request);
+        CallerAccess role = caller.role();
+        boolean showsIds = role.isIsolated()
+                || caller.whyNotAdmitted() == null
                 || caller.isExempt(now.inspection().tree(), "cons");
-        List<ConnectionStatus> all = now.clientConnections();
-        if (caller.isExempt(now.inspection().tree())) {
+        List<ConnectionStatus> all = role.entries(now.inspection()).connections(now.clientConnections());
+        if (role.isIsolated()
+                ? role.mayMonitor()
+                : caller.isExempt(now.inspection().tree())) {
             Map<Long, List<Id>> identities = new HashMap<>();
             ClientServiceMetrics clients = now.inspection().clients();
             all.forEach(line -> identities.put(line.sessionId(), List.copyOf(clients.identitiesOf(line.sessionId()))));

@@ -1,5 +1,6 @@
 package io.matriarch.server.admin;
 
+import io.matriarch.core.isolation.IsolationPolicy;
 import io.matriarch.core.peer.PeerStatus;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.server.client.ConsoleTickets;
@@ -9,14 +10,15 @@ import io.matriarch.server.history.HistoryPage;
 import io.matriarch.server.history.SessionClient;
 import io.matriarch.server.history.SessionRecordFiles;
 import io.matriarch.server.http.BlockingWork;
+import io.matriarch.server.internal.inspection.CallerAccess;
 import io.matriarch.storage.RealFileSystem;
 import io.matriarch.storage.StorageOptions;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Id;
-import io.matriarch.wire.Permission;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.HostPort;
 import io.matriarch.wire.election.PeerState;
+import io.matriarch.wire.text.Hex;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -76,11 +78,34 @@ final class ConsoleBackend implements PageServer {
             return null;
         }
         identities.add(new Id("ip", ownAddress()));
-        return new SessionRoute(new HostPort(ConsolePage.LOOPBACK, privatePort), tickets.issue(identities));
+        return new SessionRoute(
+                new HostPort(ConsolePage.LOOPBACK, privatePort), tickets.issue(identities, issuedSeconds(caller)));
     }
 
     private static List<Id> verified(List<Proof> proofs) {
-        return proofs.stream().map(Proof::verified).filter(Objects::nonNull).toList();
+        return proofs.stream()
+                .filter(proof -> proof.issuedSeconds() == null)
+                .map(Proof::verified)
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    private static long issuedSeconds(List<Proof> proofs) {
+        return proofs.stream()
+                .map(Proof::issuedSeconds)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(IsolationPolicy.NOT_ISSUED);
+    }
+
+    @Override
+    public boolean isolates() {
+        return CallerAccess.isolates(server.config());
+    }
+
+    @Override
+    public boolean mayMonitor(List<Proof> caller) {
+        return !isolates() || asSession(caller).role().mayMonitor();
     }
 
     @Override
@@ -114,8 +139,8 @@ final class ConsoleBackend implements PageServer {
                 .thenApplyAsync(
                         upTo -> {
                             try {
-                                AdminCaller reader = asSession(caller);
-                                return history.read(path, from, upTo, acl -> reader.has(Permission.READ, acl));
+                                return history.readFor(
+                                        path, from, upTo, asSession(caller).role()::mayRead);
                             } catch (IOException e) {
                                 throw new UncheckedIOException("the transaction log cannot be read", e);
                             }
@@ -139,7 +164,7 @@ final class ConsoleBackend implements PageServer {
                                         HistoryPage page = history.readBackward(
                                                 path,
                                                 until == null || until.isAfter(upTo) ? upTo : until,
-                                                acl -> reader.has(Permission.READ, acl),
+                                                reader.role()::mayRead,
                                                 deadlineNanos);
                                         return showsClients ? page.withClients(clientsOf(page)) : page;
                                     } catch (IOException e) {
@@ -160,7 +185,8 @@ final class ConsoleBackend implements PageServer {
                             try {
                                 return zxid.isAfter(upTo) || zxid.equals(Zxid.ZERO)
                                         ? null
-                                        : history.dataAt(path, zxid, acl -> reader.has(Permission.READ, acl));
+                                        : history.dataAt(
+                                                path, zxid, acl -> reader.role().mayRead(path, acl));
                             } catch (IOException e) {
                                 throw new UncheckedIOException("the transaction log cannot be read", e);
                             }
@@ -196,7 +222,8 @@ final class ConsoleBackend implements PageServer {
 
     /** Returns the caller with the identities of its console session, which connects from this machine. */
     private AdminCaller asSession(List<Proof> proofs) {
-        AdminCaller caller = new AdminCaller(server.config(), ownAddress(), true)
+        AdminCaller caller = new AdminCaller(server.config(), server::isolationPolicy, ownAddress(), true)
+                .issuedAt(issuedSeconds(proofs))
                 .withAddress()
                 .with(verified(proofs));
         proofs.forEach(proof -> caller.authenticate(proof.scheme(), proof.secret()));
@@ -208,8 +235,8 @@ final class ConsoleBackend implements PageServer {
         AdminCaller anonymous = asSession(List.of());
         return Command.ask(server, now -> {
             List<String> paths = now.inspection().clients().watchesOf(sessionId, MAX_WATCHES);
-            return paths == null
-                    ? null
+            return paths == null || isolates()
+                    ? paths
                     : paths.stream()
                             .filter(anonymous.visiblePaths(now.inspection().tree(), "wchc"))
                             .toList();
@@ -220,16 +247,18 @@ final class ConsoleBackend implements PageServer {
     public CompletableFuture<End> endSession(List<Proof> caller, long sessionId) {
         AdminCaller operator = asSession(caller);
         return Command.ask(server, now -> {
-            DataTree tree = now.inspection().tree();
-            // Closing a session deletes its ephemeral znodes, whatever the ACLs of their parents.
-            if (!operator.controlsRoot(tree) || operator.whyNotChangeAll(tree) != null) {
-                return End.REFUSED;
-            } else if (!now.inspection().tree().hasSession(sessionId)
-                    && now.inspection().clients().watchesOf(sessionId, 0) == null) {
-                return End.UNKNOWN;
-            }
-            now.endSession(sessionId);
-            return End.BEGUN;
-        });
+                    DataTree tree = now.inspection().tree();
+                    // Closing a session deletes its ephemeral znodes, whatever the ACLs of their parents.
+                    if (!operator.controlsRoot(tree) || operator.whyNotChangeAll(tree) != null) {
+                        return End.REFUSED;
+                    } else if (!now.inspection().tree().hasSession(sessionId)
+                            && now.inspection().clients().watchesOf(sessionId, 0) == null) {
+                        return End.UNKNOWN;
+                    }
+                    now.endSession(sessionId);
+                    return End.BEGUN;
+                })
+                .whenComplete((end, failure) ->
+                        server.audit(operator.role(), "close_session " + Hex.of(sessionId), end == End.BEGUN));
     }
 }

@@ -50,12 +50,12 @@ final class ConsolePage {
         } else if (server == null) {
             return done(HttpAnswer.text(503, "this server is starting\n"));
         }
-        AdminCaller caller = AdminCaller.at(server.config(), request).withAddress();
+        AdminCaller caller = AdminCaller.at(server.config(), server, request).withAddress();
         boolean hasPassword = settings.console().password() != null;
         if (!caller.isLocal() && !hasPassword && !request.isTls()) {
             return forbidden(
                     "the console accepts plaintext requests only from localhost; set console.passwordPath or use TLS");
-        } else if (!settings.enforcesClientAccess()) {
+        } else if (!AdminCaller.isEnforced(server.config())) {
             return forward(request, server);
         }
         QuorumTls tls = settings.tls();
@@ -94,12 +94,14 @@ final class ConsolePage {
         }
         DataTree tree = now.inspection().tree();
         return sessionAddresses.stream()
-                .map(address -> caller.addressOnlyOf(new AdminCaller(now.config(), address, true).withAddress(), tree))
+                .map(address -> caller.addressOnlyOf(
+                        new AdminCaller(now.config(), now::isolationPolicy, address, true).withAddress(), tree))
                 .filter(Objects::nonNull)
                 .findFirst()
-                .map(id ->
-                        "an ACL grants access to ip:" + id.id() + ", which matches this server but not the caller; run"
-                                + " 'matriarch console' on your own host, or set admin.enforceClientAccess=false");
+                .map(id -> (caller.isIsolated() ? "an ACL or the isolation policy" : "an ACL") + " grants access to ip:"
+                        + id.id()
+                        + ", which matches this server but not the caller; run 'matriarch console' on your own host"
+                        + (caller.isIsolated() ? "" : ", or set admin.enforceClientAccess=false"));
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // the caller waits for the inner future

@@ -73,7 +73,7 @@ final class DatabaseCommands {
     @SuppressWarnings("FutureReturnValueIgnored") // the caller waits for the inner future
     CompletableFuture<HttpAnswer> answer(String name, HttpRequest request, AskedServer server) {
         return Command.ask(server, now -> {
-                    AdminCaller caller = AdminCaller.at(now.config(), request);
+                    AdminCaller caller = AdminCaller.at(now.config(), now, request);
                     HttpAnswer refusal = refusal(
                             name,
                             request,
@@ -112,7 +112,8 @@ final class DatabaseCommands {
         }
         DataTree tree = now.inspection().tree();
         if (!caller.controlsRoot(tree)) {
-            return error(403, name, "Not authorized");
+            String isolated = caller.whyNotAdminister();
+            return error(403, name, isolated == null ? "Not authorized" : AdminCaller.denial(isolated));
         }
         String reason = policy.apply(tree);
         return reason == null ? null : error(403, name, AdminCaller.denial(reason));
@@ -185,7 +186,9 @@ final class DatabaseCommands {
      * a znode was confidential at any time in between, or if the leader replaced the tree.
      */
     private static Predicate<DataTree> snapshotCheck(AdminCaller caller, DataTree tree) {
-        if (caller.isExempt(tree) || !caller.checksAcls()) {
+        if (caller.isIsolated()) {
+            return caller::isExempt;
+        } else if (caller.isExempt(tree) || !caller.checksAcls()) {
             return later -> true;
         }
         AclRestrictions restrictions = tree.aclRestrictions();

@@ -23,10 +23,24 @@ public interface PageServer {
         /** No header can name a scheme with this prefix, because a colon ends the scheme there. */
         private static final String VERIFIED = ":";
 
+        private static final String ISSUED = ":issued";
+
         /** Wraps an identity that the admin port has verified. */
         @Internal
         public static Proof of(Id verified) {
             return new Proof(VERIFIED + verified.scheme(), String.valueOf(verified.id()));
+        }
+
+        /** Accompanies the identities of a certificate whose validity starts at this Unix time. */
+        @Internal
+        public static Proof issuedAt(long seconds) {
+            return of(new Id(ISSUED, Long.toString(seconds)));
+        }
+
+        /** Returns the time from {@link #issuedAt}, or null if this is another proof. */
+        @Nullable
+        Long issuedSeconds() {
+            return scheme.equals(VERIFIED + ISSUED) ? Long.valueOf(secret) : null;
         }
 
         /** Returns the identity from {@link #of}, or null if this is a credential to verify. */
@@ -70,7 +84,19 @@ public interface PageServer {
         return false;
     }
 
-    /** Runs a four-letter word without a connection. */
+    /** Whether the server has {@code matriarch.isolation}. */
+    @Internal
+    default boolean isolates() {
+        return false;
+    }
+
+    /** Whether the isolation policy lets {@code caller} see the sessions and addresses of all clients. */
+    @Internal
+    default boolean mayMonitor(List<Proof> caller) {
+        return !isolates();
+    }
+
+    /** Runs a four-letter word without a connection. The lists of clients are complete, so show them only after {@link #mayMonitor}. */
     @Internal
     default CompletableFuture<String> answerWord(String word) {
         return CompletableFuture.failedFuture(
@@ -100,7 +126,10 @@ public interface PageServer {
         return CompletableFuture.failedFuture(new UnsupportedOperationException("this server keeps no history"));
     }
 
-    /** Returns a bounded list of the public paths that a session watches, or null if its client is not connected to this server. */
+    /**
+     * Returns a bounded list of the public paths that a session watches, or null if its client is not connected to this server. With
+     * isolation, the list also has private paths, which the console must check with its caller's session.
+     */
     CompletableFuture<@Nullable List<String>> watchesOf(long sessionId);
 
     /** Closes a session, whichever server its client is connected to. */

@@ -5,6 +5,7 @@ import io.matriarch.server.config.Secrets;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.http.BlockingWork;
 import io.matriarch.server.internal.BuildInfo;
+import io.matriarch.server.internal.inspection.CallerAccess;
 import io.matriarch.server.internal.inspection.ConnectionStatus;
 import io.matriarch.server.internal.inspection.DataDirectories;
 import io.matriarch.server.internal.inspection.MonitoredServer;
@@ -80,18 +81,24 @@ final class ServerReports {
     /**
      * Returns the fields of {@code server_stats}, and omits the metrics that this server lacks.
      *
-     * @param withConnections whether to list each client, as {@code stats} does
+     * @param listedFor the caller whose visible clients are listed, as in {@code stats}; null to list none
      */
-    static CompletableFuture<Map<String, Object>> statistics(MonitoredServer server, boolean withConnections) {
+    static CompletableFuture<Map<String, Object>> statistics(MonitoredServer server, @Nullable CallerAccess listedFor) {
         record Sample(StatusSnapshot status, int connectionCount, Map<String, Object> connections) {}
         return server.query(view -> {
                     List<ConnectionStatus> all = view.clientConnections();
                     return new Sample(
                             view.statusSnapshot(),
                             all.size(),
-                            withConnections
-                                    ? ClientReports.connections(all, ClientReports.ConnectionDetail.BRIEF)
-                                    : Map.of());
+                            listedFor == null
+                                    ? Map.of()
+                                    : ClientReports.connections(
+                                            listedFor.mayMonitor()
+                                                    ? all
+                                                    : listedFor
+                                                            .entries(view.inspection())
+                                                            .connections(all),
+                                            ClientReports.ConnectionDetail.BRIEF));
                 })
                 .thenApplyAsync(
                         sample -> {

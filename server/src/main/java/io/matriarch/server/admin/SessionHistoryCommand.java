@@ -9,7 +9,6 @@ import io.matriarch.server.history.SessionSearch;
 import io.matriarch.server.http.BlockingWork;
 import io.matriarch.server.http.HttpRequest;
 import io.matriarch.wire.Acl;
-import io.matriarch.wire.Permission;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.text.Hex;
 import java.io.IOException;
@@ -21,7 +20,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +30,8 @@ final class SessionHistoryCommand {
             List.of("session_history"),
             false,
             SessionHistoryCommand::answer,
-            (caller, tree) -> caller.isExempt(tree) ? null : caller.whyNotAdmitted());
+            (caller, tree) ->
+                    caller.isIsolated() || caller.isExempt(tree) ? caller.whyNotMonitor() : caller.whyNotAdmitted());
 
     /** A search that has waited longer is dropped, so that requests cannot pile up work. */
     private static final long MAX_WAIT_NANOS = TimeUnit.SECONDS.toNanos(15);
@@ -58,7 +58,7 @@ final class SessionHistoryCommand {
         if (status == null) {
             return Map.of(Command.ERROR, Command.NOT_SERVING);
         }
-        AdminCaller caller = AdminCaller.asClient(now.config(), request);
+        AdminCaller caller = AdminCaller.asClient(now.config(), now, request);
         boolean showsUsers =
                 SessionRecordCommand.whyNot(caller, now.inspection().tree()) == null;
         Map<String, Object> fields = new LinkedHashMap<>();
@@ -89,8 +89,8 @@ final class SessionHistoryCommand {
         }
         DataTree tree = now.inspection().tree();
         ServerConfig config = now.config();
-        AdminCaller caller = AdminCaller.asClient(config, request);
-        Predicate<List<Acl>> mayRead = caller.isExempt(tree) ? null : acl -> caller.has(Permission.READ, acl);
+        AdminCaller caller = AdminCaller.asClient(config, now, request);
+        BiPredicate<String, List<Acl>> mayRead = caller.isExempt(tree) ? null : caller.role()::mayRead;
         Zxid upTo = tree.lastApplied();
         boolean isAlive = tree.hasSession(session);
         long queuedNanos = System.nanoTime();

@@ -38,6 +38,9 @@ final class SessionRecordCommand {
 
     /** The client port reveals no other client's user name, so the record is guarded like a snapshot. */
     static @Nullable String whyNot(AdminCaller caller, DataTree tree) {
+        if (caller.isIsolated()) {
+            return caller.whyNotMonitor();
+        }
         String reason = caller.isExempt(tree) ? null : caller.whyNotOperate(tree);
         return reason == null ? caller.whyNotReadAll(tree) : reason;
     }

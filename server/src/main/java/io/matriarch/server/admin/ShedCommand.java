@@ -49,7 +49,7 @@ final class ShedCommand {
     @SuppressWarnings("FutureReturnValueIgnored") // the caller waits for the inner future
     static CompletableFuture<HttpAnswer> answer(String name, HttpRequest request, AskedServer server) {
         return Command.ask(server, now -> {
-                    AdminCaller caller = AdminCaller.at(now.config(), request);
+                    AdminCaller caller = AdminCaller.at(now.config(), now, request);
                     HttpAnswer refusal = DatabaseCommands.refusal(
                             name, request, caller, now, tree -> caller.isExempt(tree) ? null : caller.whyNotAdmitted());
                     return refusal == null ? permitted(request, server) : CompletableFuture.completedFuture(refusal);

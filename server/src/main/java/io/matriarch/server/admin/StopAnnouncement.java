@@ -2,6 +2,7 @@ package io.matriarch.server.admin;
 
 import io.matriarch.server.http.HttpAnswer;
 import io.matriarch.server.http.HttpRequest;
+import io.matriarch.server.internal.inspection.CallerAccess;
 import io.matriarch.wire.ServerId;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -38,6 +39,20 @@ final class StopAnnouncement {
         if (!request.method().equals("PUT")) {
             return respond(405, "use GET or PUT").thenApply(answer -> answer.with("Allow", "GET, HEAD, PUT"));
         }
+        if (server == null || request.parameter("successor") == null) {
+            return change(request, server);
+        }
+        CallerAccess caller = Commands.roleOf(server, request);
+        return (caller.mayAdminister()
+                        ? change(request, server)
+                        : respond(
+                                403,
+                                "refused: applications are isolated, so only an administrator can name a successor"))
+                .whenComplete((answer, failure) ->
+                        server.audit(caller, "transfer_leadership", failure == null && answer.status() == 200));
+    }
+
+    private CompletableFuture<HttpAnswer> change(HttpRequest request, @Nullable AskedServer server) {
         return change(
                 request.remote().getAddress().isLoopbackAddress(),
                 request.parameter("state"),

@@ -442,10 +442,12 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
         phase = Phase.FRAMES;
         id = port.nextId(this);
         List<Id> identities = ticket == null ? port.identities(conduit) : ticket.identities();
-        port.events().add(new Event.ClientLinkUp(id, ip, identities, PeerCertificate.issuedSeconds(certificate())));
+        long issuedSeconds = ticket == null ? PeerCertificate.issuedSeconds(certificate()) : ticket.issuedSeconds();
+        port.events().add(new Event.ClientLinkUp(id, ip, identities, issuedSeconds));
     }
 
-    private @Nullable X509Certificate certificate() {
+    @Nullable
+    X509Certificate certificate() {
         return conduit instanceof ChannelConduit tls ? PeerCertificate.of(tls.channel()) : null;
     }
 

@@ -13,8 +13,10 @@ import io.matriarch.server.config.ClientTlsSettings;
 import io.matriarch.server.config.IsolationKeys;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.internal.Internal;
+import io.matriarch.server.internal.inspection.CallerAccess;
 import io.matriarch.server.internal.inspection.ConnectionStatus;
 import io.matriarch.server.internal.words.FourLetterWordHandler;
+import io.matriarch.server.internal.words.FourLetterWords;
 import io.matriarch.server.internal.words.WordCaller;
 import io.matriarch.server.internal.words.WordSource;
 import io.matriarch.server.link.ChannelConduit;
@@ -25,6 +27,7 @@ import io.matriarch.server.link.Gate;
 import io.matriarch.server.link.LinkTable;
 import io.matriarch.server.link.NameLookup;
 import io.matriarch.server.link.Outbox;
+import io.matriarch.server.link.PeerCertificate;
 import io.matriarch.server.link.Periodic;
 import io.matriarch.server.link.PortProtocols;
 import io.matriarch.server.link.RepeatedWarnings;
@@ -45,6 +48,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -55,6 +59,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -547,19 +552,52 @@ public final class ClientPort {
 
     /** Handles a four-letter word if it is complete, and returns whether it was. */
     boolean tryHandleWord(String word, Bytes received, boolean isInputEnded, ClientLink link) {
-        return words.tryHandle(word, received, isInputEnded, caller(link, link::answer));
+        return words.tryHandle(word, received, isInputEnded, caller(link, () -> accessOf(link), link::answer));
     }
 
-    /** Runs a four-letter word without arguments for a caller in this process. The whitelist applies. */
+    private CallerAccess accessOf(@Nullable ClientLink link) {
+        if (!CallerAccess.isolates(config)) {
+            return CallerAccess.unrestricted(config);
+        }
+        X509Certificate certificate = link == null ? null : link.certificate();
+        List<Id> identities = new ArrayList<>();
+        if (link != null) {
+            identities.add(new Id("ip", link.ip));
+            identities.addAll(certificate == null ? List.of() : identities(link.conduit));
+        }
+        return new CallerAccess(
+                config,
+                answers.isolationPolicy(),
+                link == null ? "" : link.ip,
+                identities,
+                PeerCertificate.issuedSeconds(certificate));
+    }
+
+    /**
+     * Runs a four-letter word without arguments for a caller in this process. The whitelist applies. The caller is anonymous, but gets the
+     * {@linkplain FourLetterWords#listsClients lists of clients} in full, and must apply the isolation policy to them.
+     */
     @Internal
     public CompletableFuture<String> answerWord(String word) {
         CompletableFuture<String> response = new CompletableFuture<>();
-        words.tryHandle(word, Bytes.utf8(word), true, caller(null, text -> response.complete(text.asUtf8())));
+        words.tryHandle(
+                word,
+                Bytes.utf8(word),
+                true,
+                caller(
+                        null,
+                        () -> FourLetterWords.listsClients(word) ? CallerAccess.unrestricted(config) : accessOf(null),
+                        text -> response.complete(text.asUtf8())));
         return response;
     }
 
-    private WordCaller caller(@Nullable ClientLink link, Consumer<Bytes> response) {
+    private WordCaller caller(@Nullable ClientLink link, Supplier<CallerAccess> access, Consumer<Bytes> response) {
         return new WordCaller() {
+            @Override
+            public CallerAccess access() {
+                return access.get();
+            }
+
             @Override
             public SocketAddress remoteAddress() {
                 return link == null ? new InetSocketAddress(0) : link.conduit.remoteAddress();
@@ -582,12 +620,12 @@ public final class ClientPort {
 
             @Override
             public List<ConnectionStatus> connections() {
-                return clientConnections(link);
+                return access().entries(answers.inspection()).connections(clientConnections(link));
             }
 
             @Override
             public CompletableFuture<String> measureLoad() {
-                return profiler.measure();
+                return profiler.measure(access);
             }
 
             @Override

@@ -40,10 +40,11 @@ public final class ConsoleTickets {
         new SecureRandom().nextBytes(secret);
     }
 
-    /** Returns the session password for a caller with these verified identities. */
-    public Bytes issue(List<Id> identities) {
+    /** Returns the session password for a caller with these verified identities, whose certificate is valid from that Unix time. */
+    public Bytes issue(List<Id> identities, long issuedSeconds) {
         JuteWriter out = new JuteWriter(128);
         out.writeBuffer(Bytes.wrap(secret));
+        out.writeLong(issuedSeconds);
         for (Id id : identities) {
             out.writeString(id.scheme());
             out.writeString(id.id());
@@ -52,7 +53,7 @@ public final class ConsoleTickets {
     }
 
     /** A verified ticket. */
-    record Ticket(Bytes password, List<Id> identities) {
+    record Ticket(Bytes password, List<Id> identities, long issuedSeconds) {
         /** Encodes {@code response} with the ticket as its password, so that the client presents it again when it reconnects. */
         Bytes encode(ConnectResponse response) {
             JuteWriter out = new JuteWriter(128);
@@ -71,11 +72,12 @@ public final class ConsoleTickets {
         if (shown == null || !MessageDigest.isEqual(secret, shown.toByteArray())) {
             throw new MalformedException("this port is only for the built-in console");
         }
+        long issuedSeconds = in.readLong();
         List<Id> identities = new ArrayList<>();
         while (in.remaining() > 0) {
             identities.add(new Id(Objects.requireNonNull(in.readString()), Objects.requireNonNull(in.readString())));
         }
-        return new Ticket(password, identities);
+        return new Ticket(password, identities, issuedSeconds);
     }
 
     /** Returns a handler that passes on no input before a valid ticket. It fails the connection on anything else. */

@@ -3,16 +3,21 @@ package io.matriarch.server.client;
 import io.matriarch.core.peer.PeerInspection;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.request.ClientServiceMetrics;
+import io.matriarch.server.internal.inspection.CallerAccess;
+import io.matriarch.server.internal.inspection.VisibleEntries;
 import io.matriarch.server.internal.load.ConnectionLoad;
 import io.matriarch.server.internal.load.LoadMeasurement;
 import io.matriarch.server.internal.load.LoadReport;
 import io.matriarch.server.internal.load.Usage;
 import io.matriarch.server.json.JsonLine;
 import io.matriarch.server.link.RemoteAddress;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +37,7 @@ final class LoadProfiler {
     private final ScheduledExecutorService loop;
     private @Nullable Run run;
 
-    private record Run(LoadMeasurement measurement, long startNanos, CompletableFuture<String> response) {}
+    private record Run(LoadMeasurement measurement, long startNanos, CompletableFuture<LoadReport> response) {}
 
     LoadProfiler(ConnectedClients connections, Supplier<@Nullable PeerInspection> core, ScheduledExecutorService loop) {
         this.connections = connections;
@@ -41,7 +46,7 @@ final class LoadProfiler {
     }
 
     /** Returns the result of the running measurement, or of a new one, as a line of JSON. The future completes on the core thread. */
-    CompletableFuture<String> measure() {
+    CompletableFuture<String> measure(Supplier<CallerAccess> caller) {
         if (run == null) {
             LoadMeasurement measurement =
                     new LoadMeasurement(ThreadLocalRandom.current().nextLong());
@@ -50,7 +55,29 @@ final class LoadProfiler {
             connections.copy().forEach(this::opened);
             loop.schedule(() -> finish(started), DURATION_MILLIS, TimeUnit.MILLISECONDS);
         }
-        return run.response();
+        return run.response().thenApply(report -> line(report, caller.get()));
+    }
+
+    private String line(LoadReport report, CallerAccess caller) {
+        long atMicros = System.currentTimeMillis() * 1000;
+        if (caller.mayAdminister()) {
+            return JsonLine.of(atMicros, report) + "\n";
+        }
+        VisibleEntries visible = caller.entries(core.get());
+        Predicate<LoadReport.Row> isOfPath = row -> visible.paths().test(row.name());
+        Predicate<LoadReport.Row> isOfSession = row -> visible.sessions()
+                .test(
+                        row.session().isEmpty()
+                                ? 0
+                                : Long.parseUnsignedLong(row.session().substring(2), 16));
+        LoadReport shown = new LoadReport(
+                report.durationMicros(),
+                report.total(),
+                report.clients().stream().filter(isOfSession).toList(),
+                caller.mayMonitor() ? report.hosts() : List.of(),
+                report.paths().stream().filter(isOfPath).toList(),
+                report.subtrees().stream().filter(isOfPath).toList());
+        return JsonLine.of(atMicros, shown, Map.of("restricted", true)) + "\n";
     }
 
     void opened(ClientLink link) {
@@ -82,8 +109,7 @@ final class LoadProfiler {
                             path -> measurement.addPath(path, sample, stride == 1));
             collect(measurement, link, watches);
         }
-        LoadReport report = measurement.finish(durationMicros);
-        finished.response().complete(JsonLine.of(System.currentTimeMillis() * 1000, report) + "\n");
+        finished.response().complete(measurement.finish(durationMicros));
     }
 
     private static void collect(LoadMeasurement measurement, ClientLink link, int watches) {

@@ -230,6 +230,7 @@ final class ConfigReader {
         builder.access(AuthenticationKeys.access(settings, providers, sasl));
         settings.attribute(Restriction.SECURITY_SETUP, first);
         builder.superDigest(AuthenticationKeys.superDigest(settings));
+        IsolationKeys.checkSuperuser(settings, sasl, hasClientTls);
         builder.znodes(znodes.withSchemes(providers.schemes()));
     }
 

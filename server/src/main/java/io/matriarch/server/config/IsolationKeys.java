@@ -1,9 +1,11 @@
 package io.matriarch.server.config;
 
+import io.matriarch.core.isolation.IsolationPolicy;
 import io.matriarch.core.request.AclChecks;
 import io.matriarch.core.session.SessionPasswords;
 import io.matriarch.server.config.Key.Feature;
 import io.matriarch.server.internal.Internal;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The settings that protect applications from each other (ADR 21).
@@ -41,6 +43,20 @@ public final class IsolationKeys {
             settings.add(ISOLATION, "contradicts " + AuthenticationKeys.SKIP_ACL + "=yes; remove one of the two");
         }
         return AclChecks.ISOLATED;
+    }
+
+    /** Warns if nobody could create the policy, or repair one that has lost its last administrator. */
+    static void checkSuperuser(Settings settings, @Nullable ClientSasl sasl, boolean hasClientTls) {
+        boolean hasSuperuser = !settings.get(AuthenticationKeys.SUPER_DIGEST).isEmpty()
+                || (hasClientTls && !settings.get(ClientTlsKeys.X509_SUPER_USER).isEmpty())
+                || (sasl != null && !sasl.superUsers().isEmpty());
+        if (settings.get(ISOLATION) && !hasSuperuser) {
+            settings.warn(
+                    ISOLATION,
+                    "no superuser is configured, so only an administrator that " + IsolationPolicy.PATH
+                            + " already names can change the policy; set " + ClientTlsKeys.X509_SUPER_USER + " or "
+                            + AuthenticationKeys.SUPER_DIGEST);
+        }
     }
 
     private enum Effect implements Explanation {

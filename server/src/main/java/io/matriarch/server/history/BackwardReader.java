@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,12 +34,17 @@ final class BackwardReader {
     private final ChangeHistory history;
     private final PastLog log;
     private final String path;
-    private final Predicate<List<Acl>> mayRead;
+    private final BiPredicate<String, List<Acl>> mayRead;
     private final long deadlineNanos;
     private final List<ZnodeChange> changes = new ArrayList<>();
     private final List<Zxid> gaps = new ArrayList<>();
 
-    BackwardReader(ChangeHistory history, PastLog log, String path, Predicate<List<Acl>> mayRead, long deadlineNanos) {
+    BackwardReader(
+            ChangeHistory history,
+            PastLog log,
+            String path,
+            BiPredicate<String, List<Acl>> mayRead,
+            long deadlineNanos) {
         this.history = history;
         this.log = log;
         this.path = path;
@@ -129,14 +134,14 @@ final class BackwardReader {
 
     /** A reader who loses access sees that the ACL was set, but not the new ACL. */
     private @Nullable ZnodeChange visible(Found found) {
-        if (!found.ancestors().stream().allMatch(each -> each.acl() != null && mayRead.test(each.acl()))) {
+        if (!found.ancestors().stream().allMatch(each -> each.acl() != null && mayRead.test(each.path(), each.acl()))) {
             return null;
         }
         ZnodeChange change = found.change();
-        if (change.acl() != null && mayRead.test(change.acl())) {
+        if (change.acl() != null && mayRead.test(change.path(), change.acl())) {
             return change;
         }
-        return found.acl() != null && mayRead.test(found.acl()) ? change.withoutAcl() : null;
+        return found.acl() != null && mayRead.test(change.path(), found.acl()) ? change.withoutAcl() : null;
     }
 
     private static Zxid zxidOf(List<ZnodeChange> transaction) {

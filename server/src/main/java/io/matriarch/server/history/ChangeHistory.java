@@ -17,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -111,6 +112,13 @@ public final class ChangeHistory {
      * @param mayRead whether the reader may see a znode with the given ACL
      */
     public Page read(String path, Position from, Zxid upTo, Predicate<List<Acl>> mayRead) throws IOException {
+        return readFor(path, from, upTo, (at, acl) -> mayRead.test(acl));
+    }
+
+    /** Like {@link #read}, for a reader whose access also depends on the path of a znode. */
+    @Internal
+    public Page readFor(String path, Position from, Zxid upTo, BiPredicate<String, List<Acl>> mayRead)
+            throws IOException {
         Part part = part(path, from, upTo, false);
         return new Page(visible(part.found, from, mayRead), part.next, part.isWhole, part.start);
     }
@@ -122,12 +130,9 @@ public final class ChangeHistory {
      * @param until the newest transaction to return, which must be committed
      * @param deadlineNanos the {@link System#nanoTime} after which the read fails
      */
-    public HistoryPage readBackward(String path, Zxid until, Predicate<List<Acl>> mayRead, long deadlineNanos)
+    public HistoryPage readBackward(String path, Zxid until, BiPredicate<String, List<Acl>> mayRead, long deadlineNanos)
             throws IOException {
-        Map<List<Acl>, Boolean> judged = new HashMap<>();
-        Predicate<List<Acl>> cached =
-                acl -> judged.size() < PAGE ? judged.computeIfAbsent(acl, mayRead::test) : mayRead.test(acl);
-        return new BackwardReader(this, log, path, cached, deadlineNanos).read(until);
+        return new BackwardReader(this, log, path, mayRead, deadlineNanos).read(until);
     }
 
     /**
@@ -198,15 +203,14 @@ public final class ChangeHistory {
         }
     }
 
-    private static List<Change> visible(List<Found> found, Position from, Predicate<List<Acl>> mayRead) {
-        Map<List<Acl>, Boolean> judged = new HashMap<>();
+    private static List<Change> visible(List<Found> found, Position from, BiPredicate<String, List<Acl>> mayRead) {
         List<Change> visible = new ArrayList<>();
         Zxid zxid = Zxid.NONE;
         int index = 0;
         for (Found each : found) {
             ZnodeChange change = each.change();
             List<Acl> acl = each.acl();
-            if (acl == null || !judged.computeIfAbsent(acl, mayRead::test)) {
+            if (acl == null || !mayRead.test(change.path(), acl)) {
                 continue;
             }
             index = change.header().zxid().equals(zxid) ? index + 1 : 0;

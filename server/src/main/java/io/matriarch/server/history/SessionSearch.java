@@ -25,9 +25,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -70,9 +70,9 @@ public final class SessionSearch {
      *
      * @param upTo the newest committed transaction
      * @param isAlive whether the server has the session
-     * @param mayRead whether the reader may see a znode with the given ACL; null for an administrator
+     * @param mayRead whether the reader may see a znode with the given path and ACL; null for an administrator
      */
-    public SessionHistory onServer(Zxid upTo, boolean isAlive, @Nullable Predicate<List<Acl>> mayRead)
+    public SessionHistory onServer(Zxid upTo, boolean isAlive, @Nullable BiPredicate<String, List<Acl>> mayRead)
             throws IOException {
         long beginNanos = System.nanoTime();
         search(
@@ -146,7 +146,7 @@ public final class SessionSearch {
         }
     }
 
-    private SessionHistory result(@Nullable Predicate<List<Acl>> mayRead) throws IOException {
+    private SessionHistory result(@Nullable BiPredicate<String, List<Acl>> mayRead) throws IOException {
         Zxid at = close == null ? searchedTo : new Zxid(close.header().zxid().value() - 1);
         List<String> deleted = close != null && close.body() instanceof CloseSessionTxn body ? body.paths() : null;
         Set<String> queues = SessionEphemerals.queuesOf(deleted == null ? List.of() : deleted);
@@ -200,7 +200,7 @@ public final class SessionSearch {
     }
 
     /** As in a znode's history, a reader sees a path only if the ACLs of that time let it read the znode and its ancestors. */
-    private List<Ephemeral> visible(List<Ephemeral> all, Zxid at, @Nullable Predicate<List<Acl>> mayRead)
+    private List<Ephemeral> visible(List<Ephemeral> all, Zxid at, @Nullable BiPredicate<String, List<Acl>> mayRead)
             throws IOException {
         List<Ephemeral> listed = all.stream()
                 .sorted(Comparator.comparing((Ephemeral each) -> each.position() != 1)
@@ -216,7 +216,8 @@ public final class SessionSearch {
                 ? Map.of()
                 : new AclHistory(files, log).at(at, start, searchedTo, paths).byPath();
         return listed.stream()
-                .filter(each -> upToRoot(each).allMatch(path -> acls.containsKey(path) && mayRead.test(acls.get(path))))
+                .filter(each ->
+                        upToRoot(each).allMatch(path -> acls.containsKey(path) && mayRead.test(path, acls.get(path))))
                 .toList();
     }
 

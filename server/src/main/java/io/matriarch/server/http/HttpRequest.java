@@ -1,6 +1,7 @@
 package io.matriarch.server.http;
 
 import io.matriarch.server.internal.Internal;
+import io.matriarch.server.link.PeerCertificate;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Id;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -108,6 +109,12 @@ public final class HttpRequest {
     @Internal
     public List<Id> identities() {
         return identities;
+    }
+
+    /** Returns the Unix time at which the validity of the client's certificate starts, by which a revocation selects it. */
+    @Internal
+    public long issuedSeconds() {
+        return PeerCertificate.issuedSeconds(certificates.isEmpty() ? null : certificates.get(0));
     }
 
     /** Records the result of verifying {@link #certificates}. */

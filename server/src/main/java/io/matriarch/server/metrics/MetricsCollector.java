@@ -54,12 +54,14 @@ public final class MetricsCollector implements MeasuredServer {
     }
 
     /** Responds to a Prometheus scrape. {@code server} is null during startup. */
-    public static CompletableFuture<HttpAnswer> scrape(@Nullable MeasuredServer server) {
+    public static CompletableFuture<HttpAnswer> scrape(@Nullable MeasuredServer server, boolean mayMonitor) {
         return server == null
                 ? CompletableFuture.completedFuture(HttpAnswer.text(503, "this server is starting\n"))
                 : server.readings()
-                        .thenApply(
-                                readings -> HttpAnswer.of(200, PrometheusText.CONTENT_TYPE, readings.prometheusPage()));
+                        .thenApply(readings -> HttpAnswer.of(
+                                200,
+                                PrometheusText.CONTENT_TYPE,
+                                readings.forCaller(mayMonitor).prometheusPage()));
     }
 
     /** Returns the metrics of a snapshot and of the registry, without the JVM's. Some gauges are slow, so do not call it on the event loop. */

@@ -1,5 +1,6 @@
 package io.matriarch.server.metrics;
 
+import io.matriarch.server.internal.Internal;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -7,6 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A snapshot of all metrics of a server, which can be formatted for Prometheus, {@code mntr} or the admin port. */
 public final class Readings {
+    /** Ends the name of every metric whose label is a znode. */
+    private static final String PER_NAMESPACE = "_per_namespace";
+
     private final Map<String, Object> infoFields;
     private final List<Family> families;
     private final List<Family> ofJvm;
@@ -26,6 +30,20 @@ public final class Readings {
         this.families = List.copyOf(families);
         this.ofJvm = List.copyOf(ofJvm);
         this.isLabelled = isLabelled;
+    }
+
+    /** Returns these readings for a caller. Only one that may monitor gets the metrics whose labels name znodes. */
+    @Internal
+    public Readings forCaller(boolean mayMonitor) {
+        return mayMonitor
+                ? this
+                : new Readings(
+                        infoFields,
+                        families.stream()
+                                .filter(family -> !family.name().endsWith(PER_NAMESPACE))
+                                .toList(),
+                        ofJvm,
+                        isLabelled);
     }
 
     /** Returns the value of a counter or gauge without labels, or null if it is missing. */

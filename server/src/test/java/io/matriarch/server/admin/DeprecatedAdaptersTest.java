@@ -8,6 +8,7 @@ import io.matriarch.core.tree.DataTree;
 import io.matriarch.server.client.ConnectionLine;
 import io.matriarch.server.client.ServerFigures;
 import io.matriarch.server.config.ServerConfig;
+import io.matriarch.server.internal.inspection.CallerAccess;
 import io.matriarch.server.metrics.MeasuredServer;
 import io.matriarch.server.metrics.Metrics;
 import io.matriarch.server.metrics.Readings;
@@ -31,7 +32,8 @@ class DeprecatedAdaptersTest {
                 .clientAddress("127.0.0.1", 0)
                 .build());
 
-        Map<String, Object> fields = ServerReports.statistics(server, true).join();
+        Map<String, Object> fields = ServerReports.statistics(server, CallerAccess.unrestricted(server.config()))
+                .join();
 
         assertThat(fields).containsEntry("node_count", 56).containsEntry("read_only", false);
         assertThat(fields.get("server_stats").toString())

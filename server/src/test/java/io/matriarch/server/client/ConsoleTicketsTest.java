@@ -27,23 +27,24 @@ class ConsoleTicketsTest {
     @Test
     void aTicketResumesASessionAndIsReturnedAsItsPassword() {
         EmbeddedChannel channel = new EmbeddedChannel(tickets.checker(SessionPasswords.DERIVABLE, admitted::add));
-        channel.writeInbound(connect(tickets.issue(SHOP)));
+        channel.writeInbound(connect(tickets.issue(SHOP, 1234)));
 
         ByteBuf passed = channel.readInbound();
         assertThat(ConnectRequest.decode(Bytes.wrap(ByteBufUtil.getBytes(passed.skipBytes(4))))
                         .passwd())
                 .isEqualTo(SessionPassword.of(7));
         assertThat(admitted.get(0).identities()).isEqualTo(SHOP);
+        assertThat(admitted.get(0).issuedSeconds()).isEqualTo(1234);
         assertThat(admitted.get(0)
                         .encode(new ConnectResponse(1000, 7, SessionPassword.of(7), true, false))
                         .toByteArray())
-                .containsSequence(tickets.issue(SHOP).toByteArray());
+                .containsSequence(tickets.issue(SHOP, 1234).toByteArray());
     }
 
     @Test
     void nothingElsePasses() {
         for (ByteBuf input : List.of(
-                connect(new ConsoleTickets().issue(SHOP)),
+                connect(new ConsoleTickets().issue(SHOP, 1234)),
                 connect(Bytes.wrap(new byte[16])),
                 connect(SessionPassword.of(7)),
                 Unpooled.wrappedBuffer(Bytes.utf8("dump").toByteArray()))) {

@@ -1,5 +1,6 @@
 package io.matriarch.server.internal.host;
 
+import io.matriarch.core.isolation.IsolationPolicy;
 import io.matriarch.core.peer.PeerInspection;
 import io.matriarch.core.peer.PeerStatus;
 import io.matriarch.core.port.Event;
@@ -15,6 +16,7 @@ import io.matriarch.server.config.Secrets;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.history.RecentSessionEvents;
 import io.matriarch.server.history.SessionEvent;
+import io.matriarch.server.internal.inspection.CallerAccess;
 import io.matriarch.server.internal.inspection.ConnectionStatus;
 import io.matriarch.server.internal.operator.PendingRestore;
 import io.matriarch.server.internal.operator.PendingSnapshots;
@@ -113,6 +115,16 @@ final class AdminServerAdapter implements AskedServer, AskedServer.Now {
     @Override
     public MeasuredServer measured() {
         return source.measured();
+    }
+
+    @Override
+    public @Nullable IsolationPolicy isolationPolicy() {
+        return source.isolationPolicy();
+    }
+
+    @Override
+    public void audit(CallerAccess caller, String operation, boolean isDone) {
+        eventLoop.accept(() -> source.audit(caller, operation, isDone));
     }
 
     @Override

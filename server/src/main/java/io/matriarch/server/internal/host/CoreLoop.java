@@ -1,6 +1,7 @@
 package io.matriarch.server.internal.host;
 
 import io.matriarch.core.database.ReplicationMemory;
+import io.matriarch.core.isolation.IsolationPolicy;
 import io.matriarch.core.peer.Peer;
 import io.matriarch.core.peer.PeerInspection;
 import io.matriarch.core.peer.PeerStatus;
@@ -77,6 +78,11 @@ final class CoreLoop implements EventQueue {
 
     private long steppedNanos;
 
+    private final boolean isolates;
+
+    /** The policy after the last step, for other threads. */
+    private volatile @Nullable IsolationPolicy isolationPolicy;
+
     /** Callbacks from the loop to the host. Called on the event loop. */
     interface Owner {
         /** Pauses or resumes reads from the leader. */
@@ -86,7 +92,8 @@ final class CoreLoop implements EventQueue {
         void defect(Throwable failure);
     }
 
-    CoreLoop(EventLoop loop, TraceLog traces, StepMonitor steps) {
+    CoreLoop(EventLoop loop, TraceLog traces, StepMonitor steps, boolean isolates) {
+        this.isolates = isolates;
         this.steps = steps;
         this.loop = loop;
         this.traces = traces;
@@ -130,6 +137,12 @@ final class CoreLoop implements EventQueue {
     @Nullable
     PeerInspection inspection() {
         return peer == null ? null : peer.inspection();
+    }
+
+    /** Returns the policy that the server enforces; null without isolation, or while the tree is not loaded. Any thread may call it. */
+    @Nullable
+    IsolationPolicy isolationPolicy() {
+        return isolationPolicy;
     }
 
     boolean isTooSmall() {
@@ -301,6 +314,10 @@ final class CoreLoop implements EventQueue {
             event = events.poll();
         }
         requestCreditBytes = stepped.requestCreditBytes();
+        if (isolates) {
+            DataTree tree = stepped.completeTree();
+            isolationPolicy = tree == null ? null : tree.isolation();
+        }
         if (!isStopped) {
             arm(stepped.deadlineNanos());
         }

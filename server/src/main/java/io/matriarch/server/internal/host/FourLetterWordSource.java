@@ -1,10 +1,13 @@
 package io.matriarch.server.internal.host;
 
+import io.matriarch.core.isolation.IsolationPolicy;
 import io.matriarch.core.peer.PeerInspection;
 import io.matriarch.server.admin.AdminPort;
 import io.matriarch.server.client.ClientPort;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.internal.disk.FsyncLatencies;
+import io.matriarch.server.internal.inspection.CallerAccess;
+import io.matriarch.server.internal.log.AuditLog;
 import io.matriarch.server.internal.operator.PendingTransfers;
 import io.matriarch.server.internal.words.WordCaller;
 import io.matriarch.server.journal.ElectionJournal;
@@ -32,6 +35,7 @@ final class FourLetterWordSource implements ClientPort.Answers {
     private final PeerCommand peerCommand;
     private final MetricsCollector collector;
     private final RuokDelay ruokDelay;
+    private final AuditLog audit;
 
     /**
      * Creates the adapter.
@@ -49,7 +53,9 @@ final class FourLetterWordSource implements ClientPort.Answers {
             ServerWarnings warnings,
             TlsKeys keys,
             RuokDelay ruokDelay,
+            AuditLog audit,
             Executor eventLoop) {
+        this.audit = audit;
         this.ruokDelay = ruokDelay;
         this.core = core;
         this.fsyncs = fsyncs;
@@ -65,6 +71,19 @@ final class FourLetterWordSource implements ClientPort.Answers {
     @Override
     public void step(String cause, Runnable work) {
         core.steps().measure(cause, work);
+    }
+
+    @Override
+    public @Nullable IsolationPolicy isolationPolicy() {
+        return core.isolationPolicy();
+    }
+
+    @Override
+    public void audit(CallerAccess caller, String operation, boolean isDone) {
+        // Compat: ZooKeeper audits only the client protocol.
+        if (caller.isIsolated()) {
+            audit.operated(caller.identities(), caller.address(), operation, isDone);
+        }
     }
 
     @Override
@@ -91,7 +110,7 @@ final class FourLetterWordSource implements ClientPort.Answers {
 
     @Override
     public String standing(int clients) {
-        return peerCommand.of(core.status(), core.inspection(), clients, path -> false);
+        return peerCommand.of(core.status(), core.inspection(), clients, path -> false, !CallerAccess.isolates(config));
     }
 
     @Override
@@ -101,10 +120,12 @@ final class FourLetterWordSource implements ClientPort.Answers {
             return standing(clients);
         }
         // Anyone may send peer by default. The test is built only if a warning has a path.
-        Predicate<String> mayName =
-                path -> AdminPort.visiblePaths(config, inspection.tree(), remote.getAddress(), caller.identities())
-                        .test(path);
-        return peerCommand.of(core.status(), inspection, clients, mayName);
+        CallerAccess access = caller.access();
+        Predicate<String> mayName = path -> (access.isIsolated()
+                        ? access.entries(inspection).paths()
+                        : AdminPort.visiblePaths(config, inspection.tree(), remote.getAddress(), caller.identities()))
+                .test(path);
+        return peerCommand.of(core.status(), inspection, clients, mayName, access.mayAdminister());
     }
 
     @Override

@@ -14,9 +14,7 @@ import io.matriarch.server.http.HttpServer;
 import io.matriarch.server.internal.inspection.ReportLimit;
 import io.matriarch.server.link.Gate;
 import io.matriarch.server.metrics.Family;
-import io.matriarch.server.metrics.MeasuredServer;
 import io.matriarch.server.metrics.Metrics;
-import io.matriarch.server.metrics.MetricsCollector;
 import io.matriarch.server.tls.CallerCertificates;
 import io.matriarch.server.tls.OperatorTls;
 import io.matriarch.server.tls.TlsContext;
@@ -45,7 +43,6 @@ public final class HttpPorts {
     private final CompletableFuture<Integer> adminPort;
 
     private final AtomicLong inClearText = new AtomicLong();
-    private volatile @Nullable MeasuredServer measured;
 
     private HttpPorts(ServerConfig config, @Nullable HttpServer http, TlsKeys keys) {
         CallerCertificates callers = CallerCertificates.of(config, keys.clients());
@@ -141,7 +138,7 @@ public final class HttpPorts {
         // Registers the admin metrics even if the port is disabled, because mntr reports them too.
         admin.tellOf(server);
         registerPlaintextMetric(server.measured().metrics());
-        measured = server.measured();
+
         if (http != null) {
             http.followMemory(
                     () -> server.query(view -> ReportLimit.of(view.inspection()).bytes()));
@@ -151,7 +148,7 @@ public final class HttpPorts {
     /** Compat: like ZooKeeper's metrics provider, the metrics port serves only {@code /metrics}. */
     private CompletableFuture<HttpAnswer> serveMetrics(HttpRequest request) {
         return request.path().equals("/metrics")
-                ? MetricsCollector.scrape(measured)
+                ? admin.answerOnMetricsPort(request)
                 : CompletableFuture.completedFuture(
                         HttpAnswer.text(404, "not found; this port serves only /metrics\n"));
     }

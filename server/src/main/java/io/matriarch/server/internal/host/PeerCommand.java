@@ -5,10 +5,13 @@ import io.matriarch.core.database.MemoryBudget;
 import io.matriarch.core.peer.PeerInspection;
 import io.matriarch.core.peer.PeerStatus;
 import io.matriarch.core.request.KeeperStatus;
+import io.matriarch.core.session.SessionPasswords;
 import io.matriarch.server.client.PeerAnswer;
 import io.matriarch.server.config.AdminSettings;
+import io.matriarch.server.config.IsolationKeys;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.internal.disk.FsyncLatencies;
+import io.matriarch.server.internal.inspection.CallerAccess;
 import io.matriarch.server.json.JsonLine;
 import io.matriarch.server.metrics.OverloadCount;
 import io.matriarch.server.metrics.ProcessInfo;
@@ -30,17 +33,28 @@ final class PeerCommand {
     private final FsyncLatencies fsyncs;
     private final ServerWarnings warnings;
     private final TlsKeys keys;
+    private final List<String> secrets;
     private final long startedMillis = System.currentTimeMillis();
 
     PeerCommand(ServerConfig config, FsyncLatencies fsyncs, ServerWarnings warnings, TlsKeys keys) {
         this.keys = keys;
+        this.secrets = config.get(IsolationKeys.SESSION_SECRETS).fingerprints();
         this.config = config;
         this.fsyncs = fsyncs;
         this.warnings = warnings;
     }
 
-    /** The answer to {@code peer}: one line of JSON, or a sentence followed by one line for each warning, tree size and overload. */
-    String of(@Nullable PeerStatus status, @Nullable PeerInspection core, int clients, Predicate<String> mayName) {
+    /**
+     * The answer to {@code peer}: one line of JSON, or a sentence followed by one line for each warning, tree size and overload.
+     *
+     * @param mayQuote whether the isolation policy lets the caller see log lines about clients, which can have any path
+     */
+    String of(
+            @Nullable PeerStatus status,
+            @Nullable PeerInspection core,
+            int clients,
+            Predicate<String> mayName,
+            boolean mayQuote) {
         if (config.isStandalone()) {
             return "A standalone server has no ensemble.\n" + warningLines(mayName)
                     + treeSizes(core).entrySet().stream()
@@ -49,7 +63,7 @@ final class PeerCommand {
                     + (status == null || !status.integrity().ensemble().isKnown()
                             ? ""
                             : "ensembleId: " + status.integrity().ensemble() + "\n")
-                    + overloadLines(core);
+                    + protectionLines() + overloadLines(core, mayQuote);
         } else if (status == null) {
             return "This server has only just begun.\n" + warningLines(mayName);
         }
@@ -97,9 +111,18 @@ final class PeerCommand {
         more.put("warnings", warnings.active(mayName));
         more.put("advisories", PeerAuthorization.advisories(config));
         more.put("certificates", keys.fingerprints());
-        more.put("overload", overload(core));
+        more.put("isolation", CallerAccess.isolates(config));
+        more.put("sessionSecrets", secrets);
+        more.put("overload", overload(core, mayQuote));
         more.put("lagging", core == null ? List.of() : core.lagging());
         return JsonLine.of(System.currentTimeMillis() * 1000, answer, more) + "\n";
+    }
+
+    private String protectionLines() {
+        boolean isolates = CallerAccess.isolates(config);
+        return isolates || !secrets.equals(List.of(SessionPasswords.ZOOKEEPER))
+                ? "isolation: " + isolates + "\nsessionSecrets: " + String.join(",", secrets) + "\n"
+                : "";
     }
 
     private Map<String, Long> treeSizes(@Nullable PeerInspection core) {
@@ -117,19 +140,19 @@ final class PeerCommand {
     }
 
     /** Anyone may send {@code peer} by default, so it reveals paths and sessions only where {@code busy} does. */
-    private List<OverloadCount> overload(@Nullable PeerInspection core) {
+    private List<OverloadCount> overload(@Nullable PeerInspection core, boolean mayQuote) {
         if (core == null) {
             return List.of();
         }
         Set<String> words = config.fourLetterWords();
-        boolean revealsClients = words.contains("*") || words.contains("busy");
+        boolean revealsClients = mayQuote && (words.contains("*") || words.contains("busy"));
         return OverloadCount.of(core.memory().overload(), System.currentTimeMillis()).stream()
                 .map(count -> revealsClients ? count : count.redacted())
                 .toList();
     }
 
-    private String overloadLines(@Nullable PeerInspection core) {
-        return overload(core).stream()
+    private String overloadLines(@Nullable PeerInspection core, boolean mayQuote) {
+        return overload(core, mayQuote).stream()
                 .map(count -> OverloadCount.LINE_PREFIX + JsonLine.of(System.currentTimeMillis() * 1000, count) + "\n")
                 .collect(Collectors.joining());
     }

@@ -1,5 +1,6 @@
 package io.matriarch.server.internal.host;
 
+import io.matriarch.core.isolation.IsolationPolicy;
 import io.matriarch.core.peer.Peer;
 import io.matriarch.core.peer.PeerInspection;
 import io.matriarch.core.peer.PeerStatus;
@@ -27,7 +28,9 @@ import io.matriarch.server.internal.disk.DiskSpaceMonitor;
 import io.matriarch.server.internal.disk.FsyncWatchdog;
 import io.matriarch.server.internal.disk.Scrubber;
 import io.matriarch.server.internal.disk.StorageThread;
+import io.matriarch.server.internal.inspection.CallerAccess;
 import io.matriarch.server.internal.log.AuditLog;
+import io.matriarch.server.internal.log.LogText;
 import io.matriarch.server.internal.log.MembershipLog;
 import io.matriarch.server.internal.log.TraceLog;
 import io.matriarch.server.internal.operator.PendingTransfers;
@@ -66,6 +69,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -139,7 +143,8 @@ public final class ServerHost implements CoreLoop.Owner {
         this.coreLoop = new CoreLoop(
                 transport.loop(),
                 traces,
-                StepMonitor.start(metrics.registry(), step -> traces.traceLimited(StepMonitor.class, step, step)));
+                StepMonitor.start(metrics.registry(), step -> traces.traceLimited(StepMonitor.class, step, step)),
+                CallerAccess.isolates(config));
         this.transfers = new PendingTransfers(coreLoop);
         this.audit = new AuditLog(config.isAudited(), traces);
         this.sessionRecord =
@@ -164,6 +169,7 @@ public final class ServerHost implements CoreLoop.Owner {
                 warnings,
                 keys,
                 ruokDelay,
+                audit,
                 this::post);
         this.clientPort = new ClientPort(transport, coreLoop, links, coreLoop::touch, config, keys.clients(), answers);
         this.clientAddresses = new ClientAddresses(config, clientPort, names);
@@ -212,6 +218,7 @@ public final class ServerHost implements CoreLoop.Owner {
             waiting.mention(addresses::warnings);
         }
         warnings.register(this::treeMemoryWarnings);
+        warnings.registerWithPaths(this::policyWarnings);
         TreeMonitor.start(
                 loop, coreLoop::inspection, config.juteMaxBuffer(), metrics.registry(), warnings, coreLoop::trace);
         IntegrityMonitor.register(metrics.registry(), warnings, loop, coreLoop::status);
@@ -225,6 +232,19 @@ public final class ServerHost implements CoreLoop.Owner {
         return isServing && core != null && LeaseWait.isInProgress(core.tree())
                 ? List.of(LeaseWait.warning(core.tree()))
                 : List.of();
+    }
+
+    /** A problem quotes the policy, which only administrators may read. */
+    private List<String> policyWarnings(Predicate<String> mayName) {
+        IsolationPolicy policy = coreLoop.isolationPolicy();
+        if (policy == null || policy.problems().isEmpty()) {
+            return List.of();
+        }
+        String details = mayName.test(IsolationPolicy.PATH)
+                ? " (the first: " + LogText.escape(policy.problems().get(0)) + ")"
+                : "";
+        return List.of(IsolationPolicy.PATH + " has lines without effect: "
+                + policy.problems().size() + details + "; as an administrator, correct or remove them");
     }
 
     private List<String> treeMemoryWarnings() {

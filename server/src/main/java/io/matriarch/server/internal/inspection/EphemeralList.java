@@ -13,7 +13,7 @@ import java.util.Queue;
 public final class EphemeralList {
     private final Map<Long, List<String>> paths = new LinkedHashMap<>();
     private final Queue<Uncopied> uncopied = new ArrayDeque<>();
-    private final int owners;
+    private int owners;
     private int omitted;
     private long freeChars;
 
@@ -50,6 +50,23 @@ public final class EphemeralList {
             }
         }
         return uncopied.isEmpty();
+    }
+
+    /** Removes the sessions and paths that the caller may not see, and returns the number of removed paths. Event loop only. */
+    public int retain(VisibleEntries visible) {
+        if (visible.isAll()) {
+            return 0;
+        }
+        int before = pathCount();
+        int sessionsBefore = paths.size();
+        paths.keySet().removeIf(session -> !visible.sessions().test(session));
+        owners -= sessionsBefore - paths.size();
+        paths.values().forEach(own -> own.removeIf(visible.paths().negate()));
+        return before - pathCount();
+    }
+
+    private int pathCount() {
+        return paths.values().stream().mapToInt(List::size).sum();
     }
 
     /** The paths by the id of their session. */

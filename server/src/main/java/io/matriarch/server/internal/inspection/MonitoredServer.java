@@ -11,7 +11,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A running server as admin commands and JMX beans read it. Thread-safe. */
-public interface MonitoredServer {
+public interface MonitoredServer extends GuardedServer {
     /** Returns the configuration that the server was started with. */
     ServerConfig config();
 
@@ -22,7 +22,7 @@ public interface MonitoredServer {
     <T> CompletableFuture<T> query(Function<View, T> reader);
 
     /** The server's current state. Valid only on the event loop. */
-    interface View {
+    interface View extends GuardedServer {
         /** Takes a snapshot of the server's status. */
         StatusSnapshot statusSnapshot();
 

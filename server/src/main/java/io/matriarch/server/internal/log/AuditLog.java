@@ -1,6 +1,7 @@
 package io.matriarch.server.internal.log;
 
 import io.matriarch.core.port.AuditedChange;
+import io.matriarch.core.request.acl.SessionToken;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Id;
 import io.matriarch.wire.Permission;
@@ -74,6 +75,17 @@ public final class AuditLog {
         write(line, change.isDone() ? "success" : "failure");
     }
 
+    /** Records an operation outside the client protocol, or an attempt at it. */
+    public void operated(List<Id> identities, String address, String operation, boolean isDone) {
+        if (isKept) {
+            StringBuilder line = new StringBuilder();
+            field(line, "user", usersOf(identities));
+            field(line, "ip", address);
+            field(line, "operation", operation);
+            write(line, isDone ? "success" : "failure");
+        }
+    }
+
     /** Records whether the server started successfully. */
     public void started(boolean isDone) {
         if (isKept && !LOG.isInfoEnabled()) {
@@ -133,7 +145,7 @@ public final class AuditLog {
     private static String userOf(Id id) {
         String text = id.id() == null ? "" : id.id();
         return switch (String.valueOf(id.scheme())) {
-            case "super" -> "";
+            case "super", SessionToken.SCHEME -> "";
             case "digest" -> text.substring(0, Math.max(0, text.indexOf(':')));
             default -> text;
         };

@@ -6,6 +6,7 @@ import io.matriarch.core.session.Expiry;
 import io.matriarch.server.internal.inspection.ConnectionStatus;
 import io.matriarch.server.internal.inspection.EphemeralList;
 import io.matriarch.server.internal.inspection.ReportLimit;
+import io.matriarch.server.internal.inspection.VisibleEntries;
 import io.matriarch.wire.text.Hex;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -17,6 +18,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,15 +49,22 @@ final class DumpCommand {
     }
 
     /** Selects what to report, on the event loop. */
-    LongResponse of(PeerInspection inspection, List<ConnectionStatus> connections) {
+    LongResponse of(PeerInspection inspection, List<ConnectionStatus> connections, VisibleEntries visible) {
         List<Expiry> local = inspection.clients().localExpiries();
         List<Expiry> global = inspection.expiries();
         Map<Long, Integer> sessions =
                 global == null ? new HashMap<>(inspection.tree().sessions()) : Map.of();
         EphemeralList ephemerals = new EphemeralList(inspection.tree(), limit.entries(), limit.chars());
-        return new LongResponse(() -> ephemerals.copyPaths(LongResponse.SLICE_ENTRIES), () -> {
+        BooleanSupplier copySome = () -> {
+            boolean isComplete = ephemerals.copyPaths(LongResponse.SLICE_ENTRIES);
+            if (isComplete) {
+                ephemerals.retain(visible);
+            }
+            return isComplete;
+        };
+        return new LongResponse(copySome, () -> {
             text.line("SessionTracker dump:");
-            sessions(local, global, sessions);
+            sessions(visible.expiries(local), visible.expiries(global), sessions, visible);
             text.line("ephemeral nodes dump:");
             ephemerals(ephemerals);
             text.line("Connections dump:");
@@ -64,7 +73,11 @@ final class DumpCommand {
         });
     }
 
-    private void sessions(@Nullable List<Expiry> local, @Nullable List<Expiry> global, Map<Long, Integer> sessions) {
+    private void sessions(
+            @Nullable List<Expiry> local,
+            @Nullable List<Expiry> global,
+            Map<Long, Integer> sessions,
+            VisibleEntries visible) {
         if (local != null) {
             expiries("Local Session Sets", local);
         }
@@ -74,6 +87,7 @@ final class DumpCommand {
         }
         // Only the leader tracks the expiry times of global sessions.
         Map<Long, Integer> timeouts = new TreeMap<>(sessions);
+        timeouts.keySet().removeIf(id -> !visible.sessions().test(id));
         text.line("Global Sessions(" + timeouts.size() + "):");
         timeouts.forEach((id, millis) -> text.line(Hex.of(id) + "\t" + millis + "ms"));
     }

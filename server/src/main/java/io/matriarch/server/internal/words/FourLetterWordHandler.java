@@ -3,7 +3,7 @@ package io.matriarch.server.internal.words;
 import io.matriarch.core.peer.PeerInspection;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.http.BlockingWork;
-import io.matriarch.server.metrics.Readings;
+import io.matriarch.server.internal.inspection.CallerAccess;
 import io.matriarch.server.metrics.StatusSnapshot;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.ServerId;
@@ -63,7 +63,14 @@ final class FourLetterWordHandler {
             lead(received, caller);
             return;
         }
-        String refusal = words.refusal(word);
+        CallerAccess access = caller.access();
+        String refusal = words.refusal(word, access);
+        String change = FourLetterWords.CHANGES.get(word);
+        if (change != null) {
+            boolean canRun = word.equals(TraceMaskCommand.NAME)
+                    || source.statusSnapshot().isAvailable();
+            source.audit(access, change, refusal == null && canRun);
+        }
         if (refusal != null) {
             caller.respond(refusal);
             return;
@@ -96,9 +103,18 @@ final class FourLetterWordHandler {
             }
             return;
         }
+        report(word, caller, access);
+    }
+
+    /** Handles the words that start from the server's status. */
+    private void report(String word, WordCaller caller, CallerAccess access) {
         StatusSnapshot status = source.statusSnapshot();
         if (word.equals(FourLetterWords.MONITOR) && status.isAvailable()) {
-            source.measured().readings().thenApply(Readings::mntr).thenAcceptAsync(caller::respond, loop);
+            source.measured()
+                    .readings()
+                    .thenApply(
+                            readings -> readings.forCaller(access.mayMonitor()).mntr())
+                    .thenAcceptAsync(caller::respond, loop);
             return;
         }
         PeerInspection inspection = source.inspection();
@@ -141,11 +157,14 @@ final class FourLetterWordHandler {
 
     private void lead(Bytes line, WordCaller caller) {
         ServerId server = LeadCommand.server(line);
-        String refusal = LeadCommand.refusal(line, caller.remoteAddress(), config, source.inspection());
-        if (refusal != null || server == null) {
-            caller.respond(refusal != null ? refusal : LeadCommand.USAGE);
-        } else {
-            source.lead(server).thenAccept(caller::respond);
-        }
+        CallerAccess sender = LeadCommand.sender(line, caller.access(), config, source);
+        String refusal = LeadCommand.refusal(line, caller.remoteAddress(), config, source.inspection(), sender);
+        CompletableFuture<String> result = refusal != null || server == null
+                ? CompletableFuture.completedFuture(refusal != null ? refusal : LeadCommand.USAGE)
+                : source.lead(server);
+        result.thenAccept(text -> {
+            source.audit(sender, "transfer_leadership", text.startsWith("done"));
+            caller.respond(text);
+        });
     }
 }

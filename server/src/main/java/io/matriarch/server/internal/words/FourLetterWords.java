@@ -12,14 +12,18 @@ import io.matriarch.core.request.WatchList;
 import io.matriarch.core.tree.DigestLog;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.ServerConfig;
+import io.matriarch.server.internal.inspection.CallerAccess;
 import io.matriarch.server.internal.inspection.ConnectionStatus;
 import io.matriarch.server.internal.inspection.DataDirectories;
 import io.matriarch.server.internal.inspection.ReportLimit;
 import io.matriarch.server.metrics.ProcessInfo;
 import io.matriarch.server.metrics.StatusSnapshot;
 import io.matriarch.wire.client.KeeperFlag;
+import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Formats the responses to four-letter words. Output that tools parse is exactly ZooKeeper's (SURFACE-3). */
@@ -38,6 +42,10 @@ public final class FourLetterWords {
 
     /** Resets the server statistics. */
     static final String RESET = "srst";
+
+    /** The words that change the server's state, with the names of the equivalent admin commands. */
+    static final Map<String, String> CHANGES =
+            Map.of("crst", "connection_stat_reset", RESET, "stat_reset", TraceMaskCommand.NAME, "set_trace_mask");
 
     private static final Set<String> KNOWN = Set.of(
             BUSY,
@@ -79,9 +87,33 @@ public final class FourLetterWords {
         return KNOWN.contains(word);
     }
 
+    /** Whether the word is one of those from which the console builds its views of sessions and load. */
+    public static boolean listsClients(String word) {
+        return List.of("cons", "dump", "wchc", BUSY).contains(word);
+    }
+
     /** Returns whether the command lists the data directories, which must not happen on the event loop. */
     static boolean readsDirectories(String word) {
         return word.equals("conf") || word.equals("dirs");
+    }
+
+    /** Returns the error response if the whitelist or the isolation policy denies {@code word}, or else null. */
+    @Nullable
+    String refusal(String word, CallerAccess caller) {
+        // Clients recognize the start of these texts.
+        String denied = word + " is not executed because the caller";
+        if (caller.isRevoked()) {
+            return denied + "'s credentials are revoked.\n";
+        }
+        String refusal = refusal(word);
+        if (refusal == null && CHANGES.containsKey(word) && !caller.mayAdminister()) {
+            return denied
+                    + " is not an administrator. Present an administrator's certificate, or use the admin port.\n";
+        } else if (refusal == null && word.equals("hash") && !caller.mayMonitor()) {
+            return denied
+                    + " is not an administrator or a monitor. Present the certificate of one, or use the admin port.\n";
+        }
+        return refusal;
     }
 
     /** Returns the error response if {@code word} is not in the whitelist, or else null. */
@@ -109,15 +141,25 @@ public final class FourLetterWords {
         ReportLimit limit = ReportLimit.of(core);
         if (word.equals("wchc")) {
             WatchList watches = core.clients().watchesByConnection(limit.entries());
-            return new LongResponse(() -> WatchCommands.byConnection(watches, limit));
+            BitSet shown = caller.access().entries(core).watches(watches, watches.size());
+            return new LongResponse(() -> WatchCommands.byConnection(watches, shown, limit));
         } else if (word.equals("wchp")) {
             ClientServiceMetrics.WatchCopy copy = core.clients().copyWatchesByPath(limit.entries(), true);
-            return new LongResponse(
-                    () -> copy.advance(LongResponse.SLICE_ENTRIES), () -> WatchCommands.byPath(copy.list(), limit));
+            BitSet shown = new BitSet();
+            BooleanSupplier copySome = () -> {
+                boolean isComplete = copy.advance(LongResponse.SLICE_ENTRIES);
+                if (isComplete) {
+                    shown.or(caller.access()
+                            .entries(core)
+                            .watches(copy.list(), copy.list().size()));
+                }
+                return isComplete;
+            };
+            return new LongResponse(copySome, () -> WatchCommands.byPath(copy.list(), shown, limit));
         } else if (word.equals("dump")) {
             Now now = new Now(System.nanoTime(), System.currentTimeMillis());
             return new DumpCommand(now, config.floods().sessionlessTimeoutMillis(), limit)
-                    .of(core, caller.connections());
+                    .of(core, caller.connections(), caller.access().entries(core));
         } else if ((word.equals("cons") || word.equals("stat")) && caller.connectionCount() > FEW_CONNECTIONS) {
             List<ConnectionStatus> all = caller.connections();
             return new LongResponse(() -> word.equals("cons") ? connections(all) : server(status, caller, all));

@@ -1,9 +1,11 @@
 package io.matriarch.server.internal.words;
 
+import io.matriarch.core.isolation.IsolationPolicy;
 import io.matriarch.core.peer.PeerInspection;
 import io.matriarch.core.request.acl.OperatorAccess;
 import io.matriarch.core.request.acl.SessionToken;
 import io.matriarch.server.config.ServerConfig;
+import io.matriarch.server.internal.inspection.CallerAccess;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Id;
@@ -19,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The command {@code lead N}, terminated by a line feed, which transfers leadership to server N. Because it changes the ensemble, it is
  * accepted only from localhost unless the whitelist names it explicitly. {@code *} is not enough. With a
- * {@link SessionToken} after the id, it is accepted from any host if the session belongs to an administrator.
+ * {@link SessionToken} after the id, it is accepted from any host if the session belongs to an administrator. With isolation, only
+ * an administrator may use it, whatever the host and the whitelist.
  */
 final class LeadCommand {
     static final String NAME = "lead";
@@ -27,6 +30,14 @@ final class LeadCommand {
     static final int MAX_BYTES = 96;
 
     static final String USAGE = "refused: lead needs a server's id behind it, and a line feed: lead 2\n";
+
+    /** Clients recognize the start of this text, and then send a token. */
+    private static final String NEEDS_TOKEN =
+            "refused: lead is taken from this machine only without matriarch.isolation;"
+                    + " this server requires an administrator's certificate or session\n";
+
+    private static final String NEEDS_ADMINISTRATOR = "refused: only an administrator can transfer leadership;"
+            + " authenticate as the superuser or as an administrator that " + IsolationPolicy.PATH + " names\n";
 
     private LeadCommand() {}
 
@@ -56,11 +67,29 @@ final class LeadCommand {
         }
     }
 
-    /** Returns the error response if the sender of {@code line} may not use the command, or else null. */
-    static @Nullable String refusal(
-            Bytes line, SocketAddress remote, ServerConfig config, @Nullable PeerInspection core) {
+    /** Returns the role of the session whose token is in {@code line}, or else {@code connection}. */
+    static CallerAccess sender(Bytes line, CallerAccess connection, ServerConfig config, WordSource source) {
         String[] arguments = arguments(line);
-        if (arguments.length == 1) {
+        PeerInspection core = source.inspection();
+        List<Id> identities = core == null || arguments.length == 1 || connection.isRevoked()
+                ? List.of()
+                : SessionToken.resolve(arguments[1], core.clients());
+        // The core closes the connection of a revoked certificate, which invalidates its token.
+        return identities.isEmpty()
+                ? connection
+                : new CallerAccess(
+                        config, source.isolationPolicy(), connection.address(), identities, IsolationPolicy.NOT_ISSUED);
+    }
+
+    /** Returns the error response if the {@link #sender} of {@code line} may not use the command, or else null. */
+    static @Nullable String refusal(
+            Bytes line, SocketAddress remote, ServerConfig config, @Nullable PeerInspection core, CallerAccess sender) {
+        String[] arguments = arguments(line);
+        if (sender.isRevoked()) {
+            return "refused: the caller's credentials are revoked\n";
+        } else if (sender.isIsolated()) {
+            return sender.mayAdminister() ? null : arguments.length == 1 ? NEEDS_TOKEN : NEEDS_ADMINISTRATOR;
+        } else if (arguments.length == 1) {
             return refusal(config.fourLetterWords(), remote);
         }
         List<Id> identities = core == null ? List.of() : SessionToken.resolve(arguments[1], core.clients());

@@ -4,6 +4,7 @@ import io.matriarch.core.request.WatchList;
 import io.matriarch.core.watch.WatchTable;
 import io.matriarch.server.internal.inspection.ReportLimit;
 import io.matriarch.wire.text.Hex;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.IntFunction;
@@ -21,12 +22,12 @@ final class WatchCommands {
                 + "\n";
     }
 
-    static String byConnection(WatchList list, ReportLimit limit) {
-        return grouped(list, limit, list.totals().links(), sessionsOf(list), list::path);
+    static String byConnection(WatchList list, BitSet shown, ReportLimit limit) {
+        return grouped(list, shown, limit, list.totals().links(), sessionsOf(list), list::path);
     }
 
-    static String byPath(WatchList list, ReportLimit limit) {
-        return grouped(list, limit, list.totals().paths(), list::path, sessionsOf(list));
+    static String byPath(WatchList list, BitSet shown, ReportLimit limit) {
+        return grouped(list, shown, limit, list.totals().paths(), list::path, sessionsOf(list));
     }
 
     /** Formats each session id once. */
@@ -35,13 +36,18 @@ final class WatchCommands {
         return index -> texts.computeIfAbsent(list.sessionId(index), id -> Hex.of(id));
     }
 
-    /** Writes a line for each run of equal keys, and an indented line for each watch. */
+    /** Writes a line for each run of equal keys, and an indented line for each watch that is shown. */
     private static String grouped(
-            WatchList list, ReportLimit limit, int allGroups, IntFunction<String> keys, IntFunction<String> values) {
+            WatchList list,
+            BitSet shown,
+            ReportLimit limit,
+            int allGroups,
+            IntFunction<String> keys,
+            IntFunction<String> values) {
         TruncatedText text = new TruncatedText(limit);
         String last = null;
         int groups = 0;
-        for (int i = 0; i < list.size(); i++) {
+        for (int i = shown.nextSetBit(0); i >= 0; i = shown.nextSetBit(i + 1)) {
             String key = keys.apply(i);
             if (!key.equals(last)) {
                 last = key;

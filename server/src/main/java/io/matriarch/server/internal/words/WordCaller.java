@@ -1,5 +1,6 @@
 package io.matriarch.server.internal.words;
 
+import io.matriarch.server.internal.inspection.CallerAccess;
 import io.matriarch.server.internal.inspection.ConnectionStatus;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Id;
@@ -16,6 +17,9 @@ public interface WordCaller {
         return List.of();
     }
 
+    /** Returns the caller's role under the current isolation policy. */
+    CallerAccess access();
+
     /** Sends the response and closes the connection. */
     default void respond(String text) {
         respondEncoded(Bytes.utf8(text));
@@ -27,7 +31,7 @@ public interface WordCaller {
     /** Returns the number of client connections, including this one. */
     int connectionCount();
 
-    /** Lists the client connections, including this one. */
+    /** Lists the client connections that the caller may see, including this one. */
     List<ConnectionStatus> connections();
 
     /** Measures the load on the client port and returns the response to {@code busy}. The future completes on the event loop. */

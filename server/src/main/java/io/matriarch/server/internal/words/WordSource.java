@@ -2,6 +2,7 @@ package io.matriarch.server.internal.words;
 
 import io.matriarch.core.peer.PeerInspection;
 import io.matriarch.server.internal.Internal;
+import io.matriarch.server.internal.inspection.GuardedServer;
 import io.matriarch.server.metrics.MeasuredServer;
 import io.matriarch.server.metrics.StatusSnapshot;
 import io.matriarch.wire.ServerId;
@@ -9,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** The server state and the operations that four-letter words use. Event loop only. */
-public interface WordSource {
+public interface WordSource extends GuardedServer {
     /** Runs {@code work} as one measured step of the event loop. {@code cause} names it in the log if it is slow. */
     default void step(String cause, Runnable work) {
         work.run();

@@ -33,7 +33,7 @@ class CoreLoopTest {
         Transport transport = new Transport("turns");
         TraceLog log = new TraceLog(new ServerId(1));
         try (DatagramChannel sender = DatagramChannel.open()) {
-            CoreLoop loop = new CoreLoop(transport.loop(), log, StepMonitor.start(new Metrics(), log::trace));
+            CoreLoop loop = new CoreLoop(transport.loop(), log, StepMonitor.start(new Metrics(), log::trace), false);
             SocketAddress address = transport
                     .datagrams(new SimpleChannelInboundHandler<DatagramPacket>() {
                         @Override

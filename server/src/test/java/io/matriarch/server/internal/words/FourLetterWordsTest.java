@@ -9,6 +9,7 @@ import io.matriarch.server.client.ServerFigures;
 import io.matriarch.server.client.ServerVersion;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.ServerConfig;
+import io.matriarch.server.internal.inspection.CallerAccess;
 import io.matriarch.server.internal.inspection.ConnectionStatus;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.ServerId;
@@ -290,6 +291,14 @@ class FourLetterWordsTest {
 
     private static WordCaller caller() {
         return new WordCaller() {
+            @Override
+            public CallerAccess access() {
+                return CallerAccess.unrestricted(ServerConfig.builder()
+                        .dataDir(Path.of("data"))
+                        .clientAddress("127.0.0.1", 0)
+                        .build());
+            }
+
             @Override
             public CompletableFuture<String> measureLoad() {
                 throw new UnsupportedOperationException();

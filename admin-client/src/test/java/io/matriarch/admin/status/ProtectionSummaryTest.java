@@ -1,0 +1,85 @@
+package io.matriarch.admin.status;
+
+import static io.matriarch.admin.discovery.Reports.apache;
+import static io.matriarch.admin.discovery.Reports.down;
+import static io.matriarch.admin.discovery.Reports.ensemble;
+import static io.matriarch.admin.discovery.Reports.following;
+import static io.matriarch.admin.discovery.Reports.leading;
+import static io.matriarch.admin.discovery.Reports.protecting;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.matriarch.admin.discovery.EnsembleReport;
+import io.matriarch.admin.discovery.Reports;
+import io.matriarch.admin.discovery.ServerReport;
+import io.matriarch.admin.restart.RestartPlan;
+import io.matriarch.wire.election.PeerState;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ProtectionSummaryTest {
+    private static final long ZXID = 0x500000003L;
+    private static final ServerReport FIRST = following(1, ZXID);
+
+    @Test
+    void nothingIsReportedWithoutEitherSetting() {
+        EnsembleReport report = ensemble(
+                apache(1, PeerState.FOLLOWING, "3.9.5", ZXID),
+                following(2, ZXID),
+                protecting(leading(3, ZXID), false, "zookeeper"));
+
+        assertThat(new ProtectionSummary(report).text()).isNull();
+        assertThat(EnsembleWarnings.of(report, null)).isEmpty();
+        assertThat(json(report).isMissingNode()).isTrue();
+    }
+
+    @Test
+    void aSecretThatIsBeingRetiredLeavesTheProtectionComplete() {
+        EnsembleReport report = withTwoProtected(protecting(FIRST, true, "new", "old"));
+
+        assertThat(new ProtectionSummary(report).text()).contains("are isolated");
+        assertThat(EnsembleWarnings.of(report, null)).isEmpty();
+        assertThat(json(report).path("state").asText()).isEqualTo("complete");
+    }
+
+    @Test
+    void eachGapNamesItsMemberAndItsRemedy() {
+        assertIncomplete(apache(1, PeerState.FOLLOWING, "3.9.5", ZXID), "ZooKeeper on server 1", "migrate");
+        assertIncomplete(FIRST, "release on server 1", "upgrade");
+        assertIncomplete(protecting(FIRST, false, "new"), "off on server 1", "matriarch.isolation=true");
+        assertIncomplete(protecting(FIRST, true, "zookeeper"), "no session secret on server 1", "secretFile");
+        assertIncomplete(protecting(FIRST, true, "new", "zookeeper"), "accepted on server 1", "remove 'zookeeper'");
+        assertIncomplete(
+                protecting(FIRST, true, "newer", "new"), "from server 1", "not accepted on server 2, server 3");
+    }
+
+    @Test
+    void aMemberThatReportsNoSettingsIsUnknown() {
+        for (ServerReport first : List.of(down(1), apache(1, PeerState.FOLLOWING, Reports.MATRIARCH_VERSION, ZXID))) {
+            EnsembleReport report = withTwoProtected(first);
+
+            assertThat(new ProtectionSummary(report).text()).contains("server 1", "unknown");
+            assertThat(EnsembleWarnings.of(report, null)).noneMatch(warning -> warning.contains("incomplete"));
+            assertThat(json(report).path("state").asText()).isEqualTo("unknown");
+        }
+    }
+
+    private static void assertIncomplete(ServerReport first, String... facts) {
+        EnsembleReport report = withTwoProtected(first);
+
+        assertThat(EnsembleWarnings.of(report, null))
+                .anySatisfy(
+                        warning -> assertThat(warning).contains("incomplete").contains(facts));
+        assertThat(json(report).path("state").asText()).isEqualTo("incomplete");
+        // A rolling restart is the remedy, so it must be possible.
+        assertThat(RestartPlan.obstacles(report)).isEmpty();
+    }
+
+    private static EnsembleReport withTwoProtected(ServerReport first) {
+        return ensemble(first, protecting(following(2, ZXID), true, "new"), protecting(leading(3, ZXID), true, "new"));
+    }
+
+    private static JsonNode json(EnsembleReport report) {
+        return new StatusJson().node(report, null, List.of()).path("protection");
+    }
+}
