@@ -122,17 +122,33 @@ clickhouse() {
     matrix "$1" -Dmatriarch.chdb="$CHECK_TOOLS/chdb"
 }
 
-# product CLASS NAME VERSION: isolated, because the products accept requests without authentication.
-product() {
+# download_product NAME VERSION
+download_product() {
     local artifact artifacts group coordinates=()
-    case $2 in
+    case $1 in
         kafka) group=org.apache.kafka artifacts=(kafka_2.13 kafka-tools) ;;
         solr) group=org.apache.solr artifacts=(solr-core solr-test-framework) ;;
         hdfs) group=org.apache.hadoop artifacts=(hadoop-common hadoop-hdfs hadoop-hdfs-client) ;;
     esac
-    for artifact in "${artifacts[@]}"; do coordinates+=("$group" "$artifact" "$3"); done
-    download "products/$2" maven_libraries "${coordinates[@]}"
+    for artifact in "${artifacts[@]}"; do coordinates+=("$group" "$artifact" "$2"); done
+    download "products/$1" maven_libraries "${coordinates[@]}"
+}
+
+# product CLASS NAME VERSION: isolated, because the products accept requests without authentication.
+product() {
+    download_product "$2" "$3"
     isolated_matrix "$1" -Dproduct.name="$2" -Dproduct.libraries="$CHECK_TOOLS/products/$2/lib"
+}
+
+# isolated_products CLASS KAFKA_VERSION SOLR_VERSION
+isolated_products() {
+    download_product kafka "$2"
+    download_product solr "$3"
+    need_namespaces
+    ready
+    build dist
+    cp dist/target/matriarch-*.tar.gz "$work/matriarch.tar.gz"
+    isolated_matrix "$1" -Dproducts.directory="$CHECK_TOOLS/products" -Dproducts.tarball="$work/matriarch.tar.gz"
 }
 
 # upgrades CLASS SEED COMMIT...

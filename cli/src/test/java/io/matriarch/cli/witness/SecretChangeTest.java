@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -25,7 +26,10 @@ import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.Id;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -195,6 +199,8 @@ class SecretChangeTest {
     private void killOwnersAndAwaitTheirSessions() throws Exception {
         try (ZooKeeper client = new ZooKeeper("127.0.0.1:" + ports.get(3), 30_000, event -> {})) {
             assertThat(ledElections(client)).isEqualTo(List.copyOf(owners.keySet()));
+            // A witness needs no permission.
+            client.setACL("/", Arrays.asList(new ACL(ZooDefs.Perms.ALL, new Id("digest", "other:hash"))), -1);
             owners.values().forEach(owner -> owner.process().destroyForcibly());
             await().atMost(BOUND)
                     .untilAsserted(() -> assertThat(ledElections(client)).isEmpty());

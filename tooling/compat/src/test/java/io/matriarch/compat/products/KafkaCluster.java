@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.client.ZKClientConfig;
 
 /** Three Kafka brokers in ZooKeeper mode. Each batch is a new topic, which only a working controller can bring online. */
 final class KafkaCluster implements Product {
@@ -22,8 +23,10 @@ final class KafkaCluster implements Product {
     private final Map<String, Integer> batchSizes = new HashMap<>();
     private final ProductProcesses processes;
     private final String connectString;
+    private final ZKClientConfig clientConfig;
 
-    KafkaCluster(ProductProcesses processes, String connectString) {
+    KafkaCluster(ProductProcesses processes, String connectString, ZKClientConfig clientConfig) {
+        this.clientConfig = clientConfig;
         this.processes = processes;
         this.connectString = connectString;
     }
@@ -94,7 +97,7 @@ final class KafkaCluster implements Product {
     }
 
     private Optional<JsonNode> znode(String path) throws Exception {
-        ZooKeeper client = Clients.connect(connectString);
+        ZooKeeper client = Clients.connect(connectString, clientConfig, event -> {});
         try {
             return Optional.of(JsonEndpoint.JSON.readTree(client.getData(path, false, null)));
         } catch (KeeperException.NoNodeException absent) {

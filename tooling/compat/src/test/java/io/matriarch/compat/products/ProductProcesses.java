@@ -22,9 +22,11 @@ final class ProductProcesses implements AutoCloseable {
 
     private final Path directory;
     private final String classPath;
+    private final List<String> sharedOptions;
     private final Map<String, ChildProcess> running = new TreeMap<>();
 
-    ProductProcesses(Path libraries, Path directory) throws IOException {
+    ProductProcesses(Path libraries, Path directory, List<String> sharedOptions) throws IOException {
+        this.sharedOptions = sharedOptions;
         this.directory = directory;
         classPath = String.join(
                 File.pathSeparator,
@@ -49,6 +51,7 @@ final class ProductProcesses implements AutoCloseable {
 
     ProcessCommand java(String mainClass, String... jvmOptions) {
         List<String> options = new ArrayList<>(List.of("-Xmx384m", "-Djava.io.tmpdir=" + directory));
+        options.addAll(sharedOptions);
         options.addAll(List.of(jvmOptions));
         return ProcessCommand.java(classPath, mainClass, options).in(directory);
     }

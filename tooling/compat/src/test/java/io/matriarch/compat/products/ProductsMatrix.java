@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.apache.zookeeper.client.ZKClientConfig;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -35,10 +36,10 @@ class ProductsMatrix {
         assumeTrue(!name.isEmpty() && !libraries.isEmpty(), "run bin/release-check products, which downloads them");
         EnsembleProcess ensemble = SERVERS.start(name, Collections.nCopies(3, Servers.underTest()));
         Path directory = ensemble.server(1).directory().resolveSibling("product");
-        try (ProductProcesses processes = new ProductProcesses(Path.of(libraries), directory)) {
+        try (ProductProcesses processes = new ProductProcesses(Path.of(libraries), directory, List.of())) {
             Product product =
                     switch (name) {
-                        case "kafka" -> new KafkaCluster(processes, ensemble.connectString());
+                        case "kafka" -> new KafkaCluster(processes, ensemble.connectString(), new ZKClientConfig());
                         case "solr" -> new SolrCluster(processes, ensemble.connectString());
                         case "hdfs" -> new HdfsCluster(processes, ensemble.connectString());
                         default ->
@@ -72,7 +73,7 @@ class ProductsMatrix {
         }
     }
 
-    private static List<String> records(String batch) {
+    static List<String> records(String batch) {
         return IntStream.range(0, RECORDS).mapToObj(i -> batch + "-" + i).toList();
     }
 }
