@@ -319,6 +319,24 @@ class IsolatedSurfacesTest {
                 .noneMatch(text -> text.contains("no superuser"));
     }
 
+    @Test
+    void statusSaysThatAStandaloneServerWithoutASecretIsIncomplete() throws Exception {
+        String settings =
+                "clientPortAddress=127.0.0.1\nclientPort=0\nadmin.enableServer=false\nmatriarch.isolation=true\n";
+        server = MatriarchServer.start(ServerConfig.load(
+                Files.writeString(directory.resolve("plain.cfg"), settings + "dataDir=" + directory)));
+        opened.push(server);
+        assertThat(server.awaitServing(Duration.ofSeconds(60))).isTrue();
+        StringWriter output = new StringWriter();
+
+        int exitCode = Launchers.commandLine()
+                .setOut(new PrintWriter(output, true))
+                .execute("status", "--json", "--servers", "127.0.0.1:" + server.clientPort());
+
+        assertThat(output.toString()).contains("\"state\":\"incomplete\"", "no session secret", "secretFile");
+        assertThat(exitCode).isOne();
+    }
+
     /** Sends every word and every route that the product has, with parameters that aim at the application. */
     private Map<String, String> sweep(TestIdentity caller, boolean withWrites) throws Exception {
         Map<String, String> responses = new TreeMap<>();

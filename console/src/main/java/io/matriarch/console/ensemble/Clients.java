@@ -120,9 +120,8 @@ public final class Clients {
                             : WHITELIST_ADVICE));
         }
         if (server == null && overview.isIsolated()) {
-            omissions.add(
-                    "The servers list other applications' clients only if the console has the certificate"
-                            + " of an administrator or a monitor.");
+            omissions.add("The servers list other applications' clients only if the console has the certificate"
+                    + " of an administrator or a monitor.");
         }
         if (dump == null && silent.size() < overview.answering().size()) {
             omissions.add("No server lists its ephemeral znodes. " + WHITELIST_ADVICE);
