@@ -16,7 +16,11 @@ final class ErrorMessages {
     /** Like {@link #of}, but names the memory limit that can make {@code command} fail. Servers send no reason with an error. */
     static ShellException ofCommand(String command, KeeperException e, String subject) {
         ShellException plain = of(e, subject);
-        if (e.code() != KeeperException.Code.BADARGUMENTS || isReserved(subject)) {
+        if (e.code() == KeeperException.Code.NOAUTH && command.matches("(set|del)quota")) {
+            return ShellException.failed(
+                    plain.kind(),
+                    plain.text() + ". If applications are isolated, only an administrator can change a quota");
+        } else if (e.code() != KeeperException.Code.BADARGUMENTS || isReserved(subject)) {
             return plain;
         }
         String hint =
@@ -37,7 +41,13 @@ final class ErrorMessages {
     static ShellException ofDeletion(KeeperException e, String root, long deleted) {
         String path = Optional.ofNullable(e.getPath()).orElse(root);
         String text = text(e, path);
-        if (e.code() == KeeperException.Code.NOTEMPTY) {
+        if (e.code() == KeeperException.Code.NOAUTH && path.equals(root) && deleted > 0) {
+            return ShellException.failed(
+                    e.code().name(),
+                    "Insufficient permission : " + path
+                            + "; deleting it needs a permission on its parent. Znodes deleted below it: at least "
+                            + deleted);
+        } else if (e.code() == KeeperException.Code.NOTEMPTY) {
             text = "Node not empty: " + path + "; another client keeps creating znodes there, so stop that client";
         } else if (e.code() == KeeperException.Code.BADARGUMENTS && !isReserved(path)) {
             text += "; the list of children exceeds the server's memory limit: upgrade that server, or raise its -Xmx";

@@ -94,6 +94,7 @@ final class ReadCommands {
         /** Prints the tree depth-first while traversing it, because it can be large. Uses an explicit stack because it can be deep. */
         private void walk(Shell shell, String root) throws ShellException, KeeperException, InterruptedException {
             List<String> open = new ArrayList<>(List.of(root));
+            KeeperException denied = null;
             while (!open.isEmpty()) {
                 String next = open.remove(open.size() - 1);
                 List<String> children;
@@ -105,10 +106,17 @@ final class ReadCommands {
                     }
                     // Another client deleted the znode during the traversal.
                     continue;
+                } catch (KeeperException.NoAuthException e) {
+                    // Deviation: zkCli stops here. Another application's subtree must not hide the caller's own.
+                    denied = denied == null ? e : denied;
+                    continue;
                 }
                 print(shell.screen(), next);
                 Collections.reverse(children);
                 children.forEach(child -> open.add(ZnodePath.childOf(next, child)));
+            }
+            if (denied != null) {
+                throw denied;
             }
         }
     }

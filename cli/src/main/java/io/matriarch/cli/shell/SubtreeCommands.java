@@ -32,6 +32,13 @@ final class SubtreeCommands {
             if (path.equals("/")) {
                 throw ShellException.usage("deleteall: the root cannot be deleted; delete its children instead");
             }
+            // The attempt would fail too, but only after it has deleted the isolation policy.
+            if (path.equals("/zookeeper")
+                    && shell.zooKeeper().getChildren(path, false).contains("isolation")) {
+                throw ShellException.failed(
+                        KeeperException.Code.BADARGUMENTS.name(),
+                        "Arguments are not valid : /zookeeper; it belongs to the servers, so nothing was deleted");
+            }
             OptionalInt atomically = shell.zooKeeper().tryDeleteSubtree(path, ANY_VERSION);
             long deleted = atomically.isPresent()
                     ? atomically.getAsInt()

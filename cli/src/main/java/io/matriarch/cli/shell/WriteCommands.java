@@ -70,6 +70,8 @@ final class WriteCommands {
                         () -> ttlMillis >= 0
                                 ? client.create(path, bytes, access, mode, new Stat(), ttlMillis)
                                 : client.create(path, bytes, access, mode));
+            } catch (KeeperException.BadArgumentsException e) {
+                throw PolicyErrors.explain(e, path, bytes);
             } catch (NoNodeException e) {
                 int slash = path.lastIndexOf('/');
                 if (slash <= 0) {
@@ -132,11 +134,16 @@ final class WriteCommands {
         public void run(Shell shell) throws ShellException, KeeperException, InterruptedException {
             byte[] bytes = isBase64 ? decoded() : content.getBytes(StandardCharsets.UTF_8);
             ZooKeeper client = shell.zooKeeper();
-            Stat stat = RequestSize.send(
-                    shell.session().bufferLimit(),
-                    path,
-                    new SetDataRequest(path, bytes, version),
-                    () -> client.setData(path, bytes, version));
+            Stat stat;
+            try {
+                stat = RequestSize.send(
+                        shell.session().bufferLimit(),
+                        path,
+                        new SetDataRequest(path, bytes, version),
+                        () -> client.setData(path, bytes, version));
+            } catch (KeeperException.BadArgumentsException e) {
+                throw PolicyErrors.explain(e, path, bytes);
+            }
             Map<String, Object> fields = new LinkedHashMap<>();
             fields.put("set", path);
             fields.put("stat", StatLines.fields(stat));
