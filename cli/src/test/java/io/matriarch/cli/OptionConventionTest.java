@@ -54,7 +54,7 @@ class OptionConventionTest {
 
     /** The subcommands that need no --json. A top-level command declares this with {@link Trait#NO_JSON}. */
     private static final String WITHOUT_REPORT =
-            "matriarch (app add|certs (renew|rotate)|member .*|context (add|use|remove)|ensemble (rolling-restart|transfer-leader))";
+            "matriarch (app (add|grant|revoke)|certs (renew|rotate)|member .*|context (add|use|remove)|ensemble (rolling-restart|transfer-leader))";
 
     private static final Map<String, String> SAMPLES = Map.of(
             "--layout",

@@ -1,6 +1,7 @@
 package io.matriarch.dist;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.matriarch.cli.provision.InitCommand;
 import io.matriarch.cli.provision.directory.Certificates;
@@ -117,6 +118,36 @@ class InitCommandTest {
                 .doesNotContain("tickTime=2000", "server.2");
         assertThat(files().get("hosts/b/zoo.cfg")).contains("server.4=b:2888:3888:observer");
         assertThat(files()).doesNotContainKeys("hosts/a/initialize", "hosts/b/initialize");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a b", "a b --plaintext"})
+    void presentAndFutureMembers_areIsolated_andShareOneSecret(String arguments) throws IOException {
+        assertThat(init(arguments)).isZero();
+        try (EnsembleDirectory directory = EnsembleDirectory.open(root())) {
+            directory.save(directory.inventory().withHost("c"));
+        }
+        Map<String, String> files = files();
+        for (String host : List.of("a", "b", "c")) {
+            assertThat(files.get("hosts/" + host + "/zoo.cfg").lines())
+                    .contains(
+                            "matriarch.isolation=true",
+                            "enforceQuota=true",
+                            "matriarch.session.secretFile=/etc/zookeeper/matriarch/session-secrets");
+            assertThat(files.get("hosts/" + host + "/session-secrets"))
+                    .matches("[0-9a-f]{64}\n")
+                    .isEqualTo(files.get("session-secrets"));
+        }
+    }
+
+    @Test
+    void invalidSecret_reachesNoHost_andIsNotShown() throws IOException {
+        init("a");
+        Files.writeString(root().resolve("session-secrets"), "hunter2\n");
+        assertThatThrownBy(() -> EnsembleDirectory.open(root()))
+                .hasMessageContainingAll("session-secrets", "line 1")
+                .hasMessageNotContaining("hunter2");
+        assertThat(files().get("hosts/a/session-secrets")).doesNotContain("hunter2");
     }
 
     /** Servers get the files of a stage one by one, and applications only between the two commands. */

@@ -90,6 +90,11 @@ public final class AdminClient {
         return reply(open("connections", network.timeoutMillis()), Network.MAX_LENGTH_BYTES);
     }
 
+    /** Like {@link #connections}, but sends the caller's password, so that an administrator without a certificate sees identities. */
+    public Reply identifiedConnections() throws IOException {
+        return reply(authorized(open("connections", network.timeoutMillis())), Network.MAX_LENGTH_BYTES);
+    }
+
     /** Reads one page of the session record. Unlike the commands of a restore, it accepts any scheme and uses the JVM's proxy settings. */
     Reply sessionRecord(long from) throws IOException {
         return getAsCaller("session_record?from=" + Hex.of(from));

@@ -50,7 +50,7 @@ public final class CertsCommand extends ProvisionCommand.Group {
         return "Copy these directories to where they are used, and restart their clients:\n"
                 + Stream.concat(
                                 Stream.of(directory.admin(), directory.backup()),
-                                directory.inventory().apps().stream().map(directory::of))
+                                directory.inventory().activeApps().stream().map(directory::of))
                         .map(path -> "\n  " + path)
                         .collect(Collectors.joining());
     }

@@ -14,17 +14,17 @@ import io.matriarch.cli.provision.directory.Inventory;
 import io.matriarch.cli.provision.directory.Inventory.Server;
 import io.matriarch.core.quorum.Configuration;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
-import org.apache.zookeeper.data.Id;
+import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
@@ -62,7 +62,7 @@ final class ManagedEnsemble {
                 Context.read(directory.admin()).access());
     }
 
-    private EnsembleReport query() {
+    EnsembleReport query() {
         Map<Address, @Nullable Long> addresses = new LinkedHashMap<>();
         inventory().addresses().forEach(address -> addresses.put(address, null));
         return EnsembleReport.of(network(), addresses);
@@ -74,39 +74,53 @@ final class ManagedEnsemble {
                 + inventory().members().stream().map(Server::host).collect(Collectors.joining(", ")) + ".");
         EnsembleReport report = query();
         if (report.leader() != null) {
-            administer(client -> null);
+            try {
+                administer(PolicyUpdate.Change.NONE);
+            } catch (PolicyUpdate.RejectedException e) {
+                // That must not keep a server from starting, or a certificate from being renewed.
+                runner.report("Warning: " + e.getMessage());
+            }
         }
     }
 
-    /** Waits for a leader, protects the root, learns the membership, and runs {@code work} as the administrator. */
-    void administer(StepRunner.SessionAttempt work) throws OperationException, IOException, InterruptedException {
-        Id admin = directory.adminIdentity();
-        AtomicReference<Configuration> live = new AtomicReference<>();
-        runner.await("a leader", () -> {
-            EnsembleReport report = query();
-            ServerReport leader = report.leader();
-            if (report.isUnreachable()) {
-                throw new OperationException("no server responds: " + MemberChange.whyNotServing(report)
-                        + ". Start them with 'matriarch deploy'.");
-            }
-            return leader == null
-                    ? MemberChange.whyNotServing(report)
-                    : runner.inSession(leader.address(), network().access(), client -> {
-                        live.set(Configuration.parse(
-                                new String(client.getConfig(false, new Stat()), StandardCharsets.UTF_8)));
-                        // Only the superuser passes the ACL check of this znode. The version then fails, so nothing
-                        // changes.
-                        try {
-                            client.setACL(ZooDefs.CONFIG_NODE, ZooDefs.Ids.READ_ACL_UNSAFE, Integer.MIN_VALUE);
-                        } catch (KeeperException.BadVersionException expected) {
-                            // This is the directory's own ensemble.
-                        }
-                        new Subtrees(client, admin)
-                                .protectRoot(inventory().blueprint().tls());
-                        return work.obstacle(client);
-                    });
-        });
-        directory.save(inventory().with(Objects.requireNonNull(live.get())));
+    /** Waits for a leader, learns the membership, and runs a {@link PolicyUpdate} with {@code change} as the administrator. */
+    void administer(PolicyUpdate.Change change) throws OperationException, IOException, InterruptedException {
+        try {
+            runner.await("a leader", () -> {
+                EnsembleReport report = query();
+                ServerReport leader = report.leader();
+                if (report.isUnreachable()) {
+                    throw new OperationException("no server responds: " + MemberChange.whyNotServing(report)
+                            + ". Start them with 'matriarch deploy'.");
+                }
+                return leader == null
+                        ? MemberChange.whyNotServing(report)
+                        : runner.inSession(leader.address(), network().access(), client -> {
+                            administer(client, change);
+                            return null;
+                        });
+            });
+        } catch (UncheckedIOException e) {
+            throw Objects.requireNonNull(e.getCause());
+        }
+    }
+
+    private void administer(ZooKeeper client, PolicyUpdate.Change change)
+            throws KeeperException, OperationException, InterruptedException {
+        Configuration live =
+                Configuration.parse(new String(client.getConfig(false, new Stat()), StandardCharsets.UTF_8));
+        // Only the superuser passes the ACL check of this znode. The version then fails, so nothing changes.
+        try {
+            client.setACL(ZooDefs.CONFIG_NODE, ZooDefs.Ids.READ_ACL_UNSAFE, Integer.MIN_VALUE);
+        } catch (KeeperException.BadVersionException expected) {
+            // This is the directory's own ensemble.
+        }
+        try {
+            directory.save(inventory().with(live));
+            directory.save(new PolicyUpdate(directory, client).run(change));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Installs and starts every member, and waits until all serve. */
@@ -129,7 +143,7 @@ final class ManagedEnsemble {
                             + ", and the servers need each other's ports " + ports.quorumPort() + " and "
                             + ports.electionPort() + ")";
         });
-        administer(client -> null);
+        administer(PolicyUpdate.Change.NONE);
         if (ports.tls()) {
             awaitCertificates();
         }

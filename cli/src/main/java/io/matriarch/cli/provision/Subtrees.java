@@ -1,10 +1,7 @@
 package io.matriarch.cli.provision;
 
 import io.matriarch.admin.member.OperationException;
-import io.matriarch.core.isolation.IsolationPolicy;
-import io.matriarch.core.isolation.IsolationRule;
 import io.matriarch.wire.text.ShellWords;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import org.apache.zookeeper.CreateMode;
@@ -41,40 +38,43 @@ final class Subtrees {
         }
     }
 
-    /** Creates {@code path} for {@code owner} alone. An existing znode must already belong to that owner. */
-    void create(String path, Id owner) throws KeeperException, InterruptedException, OperationException {
-        for (int slash = path.indexOf('/', 1); slash > 0; slash = path.indexOf('/', slash + 1)) {
-            if (client.exists(path.substring(0, slash), false) == null) {
-                client.create(path.substring(0, slash), new byte[0], shared(ZooDefs.Perms.READ), CreateMode.PERSISTENT);
-            }
-        }
-        if (client.exists(path, false) == null) {
-            client.create(path, new byte[0], Arrays.asList(new ACL(ZooDefs.Perms.ALL, owner)), CreateMode.PERSISTENT);
-        } else if (client.getACL(path, new Stat()).stream()
-                .noneMatch(entry -> entry.getId().equals(owner))) {
+    /** Refuses an existing znode unless its ACL names {@code owner}. */
+    void requireAvailable(String path, io.matriarch.wire.Id owner)
+            throws KeeperException, InterruptedException, OperationException {
+        if (client.exists(path, false) != null
+                && client.getACL(path, new Stat()).stream()
+                        .noneMatch(entry -> entry.getId().equals(inAcl(owner)))) {
             throw new OperationException(
                     path + " exists, and belongs to another user. Choose another --path, or hand it over in the"
                             + " administrator's shell first: setAcl -R " + ShellWords.quoted(path) + " "
-                            + owner.getScheme() + ":" + owner.getId() + ":cdrwa");
+                            + owner.scheme() + ":" + owner.id() + ":cdrwa");
         }
-        byte[] line = (new IsolationRule.Owner(path, new io.matriarch.wire.Id(owner.getScheme(), owner.getId())).text()
-                        + "\n")
-                .getBytes(StandardCharsets.UTF_8);
-        Stat stat = client.exists(IsolationPolicy.PATH, false);
-        if (stat == null) {
+    }
+
+    /** Creates {@code path} for {@code owner} alone. */
+    void createIfMissing(String path, io.matriarch.wire.Id owner) throws KeeperException, InterruptedException {
+        if (client.exists(path, false) == null) {
+            createParents(path);
             client.create(
-                    IsolationPolicy.PATH,
-                    line,
-                    Arrays.asList(new ACL(ZooDefs.Perms.ALL, admin)),
-                    CreateMode.PERSISTENT);
-        } else {
-            String rules = new String(client.getData(IsolationPolicy.PATH, false, stat), StandardCharsets.UTF_8);
-            String added = new String(line, StandardCharsets.UTF_8);
-            if (!rules.contains(added)) {
-                client.setData(
-                        IsolationPolicy.PATH, (added + rules).getBytes(StandardCharsets.UTF_8), stat.getVersion());
+                    path, new byte[0], Arrays.asList(new ACL(ZooDefs.Perms.ALL, inAcl(owner))), CreateMode.PERSISTENT);
+        }
+    }
+
+    void createParents(String path) throws KeeperException, InterruptedException {
+        for (int slash = path.indexOf('/', 1); slash > 0; slash = path.indexOf('/', slash + 1)) {
+            if (client.exists(path.substring(0, slash), false) == null) {
+                client.create(path.substring(0, slash), new byte[0], readable(), CreateMode.PERSISTENT);
             }
         }
+    }
+
+    /** Returns the ACL of a znode that only the administrator can change. */
+    List<ACL> readable() {
+        return shared(ZooDefs.Perms.READ);
+    }
+
+    private static Id inAcl(io.matriarch.wire.Id identity) {
+        return new Id(identity.scheme(), identity.id());
     }
 
     /** ZooKeeper's client calls {@code contains(null)}, which {@code List.of} rejects. */

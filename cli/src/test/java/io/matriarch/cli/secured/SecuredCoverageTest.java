@@ -41,10 +41,19 @@ class SecuredCoverageTest {
             List.of("console GET /playground"));
 
     /** These commands manage only an ensemble that {@code init} has made. */
-    private static final List<String> OF_ENSEMBLE_LIFE =
-            List.of("init", "deploy", "app add", "certs status", "certs renew", "certs rotate");
+    private static final List<String> OF_ENSEMBLE_LIFE = List.of(
+            "init",
+            "deploy",
+            "app add",
+            "app grant",
+            "app revoke",
+            "app list",
+            "certs status",
+            "certs renew",
+            "certs rotate");
 
     private static final String ENSEMBLE_LIFE_TEST = "dist/src/test/java/io/matriarch/dist/EnsembleLifeMatrix.java";
+    private static final String APPLICATIONS_TEST = "dist/src/test/java/io/matriarch/dist/ApplicationsMatrix.java";
 
     @Test
     void everyCommandRouteAndRunbook_runsOnSecuredEnsembles() throws Exception {
@@ -52,7 +61,8 @@ class SecuredCoverageTest {
         Set<String> cases = cases(NEVER_CONNECT, "SecuredCommandsMatrix", "SecuredRunbooksMatrix");
         for (String command : OF_ENSEMBLE_LIFE) {
 
-            assertThat(Inventory.read(ENSEMBLE_LIFE_TEST)).containsPattern(command.replace(" ", "\\W+"));
+            assertThat(Inventory.read(ENSEMBLE_LIFE_TEST) + Inventory.read(APPLICATIONS_TEST))
+                    .containsPattern(command.replace(" ", "\\W+"));
             cases.add("command " + command);
         }
         assertMatch(

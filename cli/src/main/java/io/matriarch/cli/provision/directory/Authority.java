@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -60,18 +61,25 @@ final class Authority {
         PrivateFiles.write(file, text.toString());
     }
 
-    /** Makes sure that {@code file} has a certificate from the generation that is due. A client has no {@code hosts}. */
-    void writeKeyStore(Path file, String name, List<String> hosts) throws GeneralSecurityException, IOException {
+    /**
+     * Makes sure that {@code file} has a certificate from the generation that is due. A client has no {@code hosts}.
+     *
+     * <p>A new certificate starts after {@code revokedUpToSeconds}, and after the one that it replaces, so that a revocation can tell them apart.
+     */
+    void writeKeyStore(Path file, String name, List<String> hosts, long revokedUpToSeconds)
+            throws GeneralSecurityException, IOException {
         boolean isNextDue = inventory.rotation() == Rotation.SERVERS_ISSUED
                 || (inventory.rotation() == Rotation.CLIENTS_ISSUED && hosts.isEmpty());
         CertifiedKey issuer = generations.get(isNextDue ? 1 : 0);
-        if (renews || !Files.exists(file) || !issuer.hasIssued(CertifiedKey.read(file), name)) {
+        CertifiedKey old = Files.exists(file) ? CertifiedKey.read(file) : null;
+        if (renews || old == null || !issuer.hasIssued(old, name)) {
+            // A certificate that a clock in the future has issued must not delay its successor.
+            long previous =
+                    old == null || old.issuedSeconds() >= Instant.now().getEpochSecond() ? -1 : old.issuedSeconds();
+            Duration validity = Duration.ofMillis(inventory.blueprint().validMillis());
             PrivateFiles.write(
                     file,
-                    issuer.issue(
-                                    name,
-                                    hosts,
-                                    Duration.ofMillis(inventory.blueprint().validMillis()))
+                    issuer.issue(name, hosts, validity, Math.max(revokedUpToSeconds, previous))
                             .pem());
         }
     }

@@ -80,8 +80,12 @@ public record Blueprint(
                 "enforceQuota=true");
     }
 
-    /** Returns the value that {@link #settings} has for {@code key}. */
-    public @Nullable String valueOf(String key) {
+    /** Returns whether {@link #settings} sets {@code key} to true. */
+    public boolean enables(String key) {
+        return "true".equalsIgnoreCase(valueOf(key));
+    }
+
+    private @Nullable String valueOf(String key) {
         return settings.stream()
                 .filter(line -> line.startsWith(key + "="))
                 .reduce((first, second) -> second)

@@ -1,6 +1,5 @@
 package io.matriarch.cli.provision.directory;
 
-import io.matriarch.cli.provision.directory.Inventory.App;
 import io.matriarch.cli.provision.directory.Inventory.Server;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,15 +13,30 @@ import java.util.stream.Stream;
 
 /** Issues and lists the certificates of an {@link EnsembleDirectory} with TLS. */
 public final class Certificates {
+    private static final long NOT_REVOKED = -1;
+
     private final EnsembleDirectory directory;
 
     public Certificates(EnsembleDirectory directory) {
         this.directory = directory;
     }
 
-    /** Replaces every key and certificate, except those of the authorities. */
+    /** Replaces every key and certificate, except those of the authorities and of revoked names. */
     public void renew() throws IOException {
         write(true);
+    }
+
+    void renew(App app) throws IOException {
+        try {
+            new Authority(directory.root(), Authority.CLIENTS, directory.inventory(), true)
+                    .writeKeyStore(
+                            directory.of(app).resolve(ClientFiles.KEY),
+                            app.name(),
+                            List.of(),
+                            app.revokedUpToSeconds());
+        } catch (GeneralSecurityException e) {
+            throw new IOException("cannot issue a certificate: " + e.getMessage(), e);
+        }
     }
 
     void createAuthorities(int generation) throws IOException {
@@ -49,16 +63,24 @@ public final class Certificates {
             for (Map.Entry<Path, String> client : clientNames().entrySet()) {
                 // The trust store comes first, so that a new certificate proves that its holder trusts the new servers.
                 servers.writeTrustStore(client.getKey().resolve(ClientFiles.TRUST));
-                clients.writeKeyStore(client.getKey().resolve(ClientFiles.KEY), client.getValue(), List.of());
+                clients.writeKeyStore(
+                        client.getKey().resolve(ClientFiles.KEY),
+                        client.getValue(),
+                        List.of(),
+                        inventory
+                                .app(client.getValue())
+                                .map(App::revokedUpToSeconds)
+                                .orElse(NOT_REVOKED));
             }
             for (Path file : observerFiles()) {
-                servers.writeKeyStore(file, ClientFiles.BACKUP, List.of());
+                servers.writeKeyStore(file, ClientFiles.BACKUP, List.of(), NOT_REVOKED);
             }
             for (Server server : directory.hosted()) {
                 List<String> names = new ArrayList<>(List.of(server.host(), "localhost", "127.0.0.1"));
                 names.addAll(inventory.blueprint().altNames());
                 clients.writeTrustStore(directory.of(server).resolve(HostFiles.CLIENT_TRUST));
-                servers.writeKeyStore(directory.of(server).resolve(HostFiles.KEY), "server-" + server.id(), names);
+                servers.writeKeyStore(
+                        directory.of(server).resolve(HostFiles.KEY), "server-" + server.id(), names, NOT_REVOKED);
             }
         } catch (GeneralSecurityException e) {
             throw new IOException("cannot issue a certificate: " + e.getMessage(), e);
@@ -72,7 +94,7 @@ public final class Certificates {
         Map<Path, String> names = new LinkedHashMap<>();
         names.put(directory.admin(), ClientFiles.ADMIN);
         names.put(directory.backup(), ClientFiles.BACKUP);
-        for (App app : directory.inventory().apps()) {
+        for (App app : directory.inventory().activeApps()) {
             names.put(directory.of(app), app.name());
         }
         directory.hosted().forEach(server -> names.put(directory.of(server), ClientFiles.LOCAL));

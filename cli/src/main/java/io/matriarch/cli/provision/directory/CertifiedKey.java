@@ -49,14 +49,18 @@ record CertifiedKey(PrivateKey key, X509Certificate certificate) {
     static CertifiedKey authority(String name) throws GeneralSecurityException, IOException {
         KeyPair pair = generate();
         X509v3CertificateBuilder builder = builder(
-                        subject(name), name, pair, Instant.now().plus(AUTHORITY_VALIDITY))
+                        subject(name),
+                        name,
+                        pair,
+                        backdated(Instant.now()),
+                        Instant.now().plus(AUTHORITY_VALIDITY))
                 .addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
                 .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
         return new CertifiedKey(pair.getPrivate(), sign(builder, pair.getPrivate()));
     }
 
-    /** Issues a certificate for a new key. Without {@code hosts}, it is valid only for a client. */
-    CertifiedKey issue(String name, List<String> hosts, Duration validity)
+    /** Issues a certificate for a new key. Without {@code hosts}, it is valid only for a client. It starts after {@code afterSeconds}. */
+    CertifiedKey issue(String name, List<String> hosts, Duration validity, long afterSeconds)
             throws GeneralSecurityException, IOException {
         KeyPair pair = generate();
         Instant expiry = Collections.min(
@@ -64,7 +68,8 @@ record CertifiedKey(PrivateKey key, X509Certificate certificate) {
         KeyPurposeId[] purposes = hosts.isEmpty()
                 ? new KeyPurposeId[] {KeyPurposeId.id_kp_clientAuth}
                 : new KeyPurposeId[] {KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth};
-        X509v3CertificateBuilder builder = builder(certificate.getSubjectX500Principal(), name, pair, expiry)
+        Instant start = Collections.max(List.of(backdated(Instant.now()), Instant.ofEpochSecond(afterSeconds + 1)));
+        X509v3CertificateBuilder builder = builder(certificate.getSubjectX500Principal(), name, pair, start, expiry)
                 .addExtension(Extension.basicConstraints, true, new BasicConstraints(false))
                 .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature))
                 .addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes))
@@ -81,6 +86,16 @@ record CertifiedKey(PrivateKey key, X509Certificate certificate) {
             builder.addExtension(Extension.subjectAlternativeName, false, new GeneralNames(names));
         }
         return new CertifiedKey(pair.getPrivate(), sign(builder, key));
+    }
+
+    /** Returns the usual start of a certificate that is issued at {@code time}. */
+    static Instant backdated(Instant time) {
+        return time.minus(CLOCK_SKEW);
+    }
+
+    /** Returns the Unix time at which the validity starts. */
+    long issuedSeconds() {
+        return certificate.getNotBefore().toInstant().getEpochSecond();
     }
 
     /** Returns whether this authority has issued {@code other} to {@code name}. */
@@ -134,12 +149,13 @@ record CertifiedKey(PrivateKey key, X509Certificate certificate) {
         return generator.generateKeyPair();
     }
 
-    private static X509v3CertificateBuilder builder(X500Principal issuer, String name, KeyPair pair, Instant expiry)
+    private static X509v3CertificateBuilder builder(
+            X500Principal issuer, String name, KeyPair pair, Instant start, Instant expiry)
             throws GeneralSecurityException, IOException {
         return new JcaX509v3CertificateBuilder(
                         issuer,
                         new BigInteger(127, RANDOM).add(BigInteger.ONE),
-                        Date.from(Instant.now().minus(CLOCK_SKEW)),
+                        Date.from(start),
                         Date.from(expiry),
                         subject(name),
                         pair.getPublic())

@@ -2,7 +2,6 @@ package io.matriarch.cli.provision.directory;
 
 import static io.matriarch.cli.provision.directory.PrivateFiles.property;
 
-import io.matriarch.cli.provision.directory.Inventory.App;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -36,10 +35,12 @@ final class ClientFiles {
     private static final String SASL = "zookeeper.sasl.client";
 
     private final boolean isTls;
+    private final boolean isIsolated;
     private final String servers;
 
     ClientFiles(Inventory inventory) {
         this.isTls = inventory.blueprint().tls();
+        this.isIsolated = inventory.blueprint().enables(Blueprint.ISOLATION);
         this.servers = inventory.addresses().stream().map(String::valueOf).collect(Collectors.joining(","));
     }
 
@@ -61,16 +62,40 @@ final class ClientFiles {
     }
 
     void writeApp(Path directory, App app) throws IOException {
+        String comment =
+                switch (app.role()) {
+                    case APP -> "The application " + app.name() + ", for elect, sidecar, leader and shell.";
+                    case ADMIN ->
+                        "The administrator " + app.name()
+                                + ". For backup and ensemble verify, use the backup's context.";
+                    case MONITOR -> "The monitor " + app.name() + ", which sees metrics and connections, but no data.";
+                };
         writeContext(
                 directory,
-                "The application " + app.name() + ", for elect, sidecar, leader and shell.",
+                comment,
                 property("matriarch.acl", CREATOR_ACL) + (isTls ? "" : password(directory, app.name())));
         String installed = Objects.requireNonNullElse(
                         app.installDir(), directory.toAbsolutePath().normalize().toString())
                 + "/";
+        if (app.path() != null) {
+            writeStarter(directory, app.path(), installed);
+        }
+        if (isTls) {
+            String client = "# For ZKClientConfig."
+                    + (isIsolated
+                            ? "\n"
+                            : " ACLs are not inherited, so create znodes with ZooDefs.Ids.CREATOR_ALL_ACL.\n")
+                    + property("zookeeper.clientCnxnSocket", "org.apache.zookeeper.ClientCnxnSocketNetty")
+                    + tls(installed);
+            PrivateFiles.update(
+                    directory.resolve("client.properties"), client, "zookeeper.ssl.(key|trust)Store.location");
+        }
+    }
+
+    private void writeStarter(Path directory, String path, String installed) throws IOException {
         String starter = "# For the Spring Boot starter: spring.config.import=file:" + installed
                 + "application.properties\n"
-                + property("matriarch.candidate.servers", servers + app.path())
+                + property("matriarch.candidate.servers", servers + path)
                 + property("matriarch.candidate.path", "/leader")
                 + property("matriarch.candidate.acl", CREATOR_ACL)
                 + (isTls
@@ -83,15 +108,7 @@ final class ClientFiles {
         PrivateFiles.update(
                 directory.resolve("application.properties"),
                 starter,
-                "matriarch.candidate.(servers|ssl.(key|trust)-store)");
-        if (isTls) {
-            String client =
-                    "# For ZKClientConfig. ACLs are not inherited, so create znodes with ZooDefs.Ids.CREATOR_ALL_ACL.\n"
-                            + property("zookeeper.clientCnxnSocket", "org.apache.zookeeper.ClientCnxnSocketNetty")
-                            + tls(installed);
-            PrivateFiles.update(
-                    directory.resolve("client.properties"), client, "zookeeper.ssl.(key|trust)Store.location");
-        }
+                "matriarch.candidate.(servers|ssl.(key|trust)-store|auth.credentials)");
     }
 
     /** Returns the identity of a client in an ACL. Creates its password if it needs one. */
@@ -141,7 +158,11 @@ final class ClientFiles {
 
     private static void createPassword(Path directory, String name) throws IOException {
         if (!Files.exists(directory.resolve(PASSWORD))) {
-            PrivateFiles.write(directory.resolve(PASSWORD), name + ":" + PrivateFiles.randomHex(20) + "\n");
+            writePassword(directory, name);
         }
+    }
+
+    static void writePassword(Path directory, String name) throws IOException {
+        PrivateFiles.write(directory.resolve(PASSWORD), name + ":" + PrivateFiles.randomHex(20) + "\n");
     }
 }

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.matriarch.cli.provision.directory.Inventory.App;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.cli.provision.directory.Inventory.Role;
 import io.matriarch.cli.provision.directory.Inventory.Server;
 import io.matriarch.storage.RealFileSystem;
@@ -102,8 +102,10 @@ public final class EnsembleDirectory implements Closeable {
                 .build();
         try {
             JsonNode tree = mapper.readTree(PrivateFiles.read(file));
-            if (tree.path("format").asInt() != Inventory.FORMAT) {
-                throw new IOException(file + " does not have format " + Inventory.FORMAT
+            if (tree.path("format").asInt() == 1) {
+                upgrade((ObjectNode) tree, mapper);
+            } else if (tree.path("format").asInt() != Inventory.FORMAT) {
+                throw new IOException(file + " does not have format 1 or " + Inventory.FORMAT
                         + ". Restore it, or use the release that wrote it.");
             }
             return mapper.treeToValue(tree, Inventory.class);
@@ -112,6 +114,17 @@ public final class EnsembleDirectory implements Closeable {
                     ? invalid.getMessage()
                     : e.getOriginalMessage();
             throw new IOException(file + " is invalid: " + problem + ". Correct or restore it.", e);
+        }
+    }
+
+    /** Adds the fields that format 1 lacks. The settings stay as they are. */
+    private static void upgrade(ObjectNode tree, JsonMapper mapper) {
+        tree.put("format", Inventory.FORMAT).put("policyRevision", 0);
+        for (JsonNode each : tree.path("apps")) {
+            if (each instanceof ObjectNode app) {
+                app.put("role", App.Kind.APP.name()).put("revoked", false).putArray("rules");
+                app.set("share", mapper.valueToTree(App.Share.UNLIMITED));
+            }
         }
     }
 
@@ -130,15 +143,12 @@ public final class EnsembleDirectory implements Closeable {
         ClientFiles clients = new ClientFiles(inventory);
         clients.writeAdmin(admin());
         clients.writeBackup(backup());
-        for (App app : inventory.apps()) {
+        for (App app : inventory.activeApps()) {
             clients.writeApp(of(app), app);
         }
         for (Server server : hosted()) {
             clients.writeLocal(of(server));
-            if (Files.exists(root.resolve(HostFiles.SECRETS))) {
-                PrivateFiles.write(
-                        of(server).resolve(HostFiles.SECRETS), PrivateFiles.read(root.resolve(HostFiles.SECRETS)));
-            }
+            HostFiles.copySecrets(root, of(server));
             new HostFiles(inventory, server).write(of(server), adminIdentity().getId());
         }
     }
@@ -180,10 +190,6 @@ public final class EnsembleDirectory implements Closeable {
 
     public Id adminIdentity() throws IOException {
         return new ClientFiles(inventory).identity(admin(), ClientFiles.ADMIN);
-    }
-
-    public Id identity(App app) throws IOException {
-        return new ClientFiles(inventory).identity(of(app), app.name());
     }
 
     @Override

@@ -61,6 +61,34 @@ final class HostFiles {
         Files.setPosixFilePermissions(directory.resolve("setup"), PosixFilePermissions.fromString("rwx------"));
     }
 
+    /** Copies the session secrets from {@code root}, if it has any. A file that would keep a server from starting is refused. */
+    static void copySecrets(Path root, Path directory) throws IOException {
+        Path source = root.resolve(SECRETS);
+        Path copy = directory.resolve(SECRETS);
+        if (!Files.exists(source) || (Files.exists(copy) && Files.mismatch(source, copy) < 0)) {
+            return;
+        }
+        if (Files.exists(directory.resolve("zoo.cfg"))) {
+            Path file = directory.resolve("check.cfg");
+            PrivateFiles.write(
+                    file,
+                    property("dataDir", directory.toAbsolutePath())
+                            + property("clientPort", 2181)
+                            + property(Blueprint.SECRET_FILE, source.toAbsolutePath()));
+            try {
+                ToolConfig.server(file);
+            } catch (ConfigException e) {
+                String problem = String.valueOf(e.getMessage())
+                        .replaceFirst("(?s).*" + Pattern.quote(Blueprint.SECRET_FILE) + "\\S* ", "");
+                throw new IOException(source + " is invalid: " + problem, e);
+            } finally {
+                Files.delete(file);
+            }
+        }
+        Files.setPosixFilePermissions(source, PosixFilePermissions.fromString("rw-------"));
+        PrivateFiles.write(copy, PrivateFiles.read(source));
+    }
+
     /** Reads the zoo.cfg in {@code directory} as a server would. Returns its warnings, or throws IllegalArgumentException. */
     List<String> checkSettings(Path directory) throws IOException {
         if (blueprint.isolationSettings().containsAll(blueprint.settings())) {

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param founded whether the ensemble has served; from then on, empty servers may not form a new one
  * @param generation the number of the current authorities
+ * @param policyRevision the revision of the isolation policy from which {@link App#rules} were taken
  */
 public record Inventory(
         int format,
@@ -31,8 +32,9 @@ public record Inventory(
         int generation,
         Rotation rotation,
         List<Server> servers,
-        List<App> apps) {
-    static final int FORMAT = 1;
+        List<App> apps,
+        long policyRevision) {
+    static final int FORMAT = 2;
 
     /** Throws IllegalArgumentException if the hosts cannot form one ensemble. */
     public Inventory {
@@ -86,38 +88,12 @@ public record Inventory(
         }
     }
 
-    /**
-     * An application with its own identity and subtree.
-     *
-     * @param installDir the directory of its files on its hosts; null if they stay where they are
-     */
-    public record App(String name, String path, @Nullable String installDir) {
-        public App {
-            if (!name.matches("[a-z0-9][a-z0-9._-]{0,63}")) {
-                throw new IllegalArgumentException(
-                        "'" + name + "' is not an application name: expected at most 64 lower-case letters,"
-                                + " digits, dots, underscores and hyphens");
-            } else if (ClientFiles.RESERVED_NAMES.contains(name)) {
-                throw new IllegalArgumentException("the name '" + name + "' is reserved; choose another");
-            }
-            try {
-                org.apache.zookeeper.common.PathUtils.validatePath(path);
-            } catch (IllegalArgumentException e) {
-                throw new IllegalArgumentException("--path '" + path + "': " + e.getMessage(), e);
-            }
-            if (path.matches("/|/zookeeper(/.*)?")) {
-                throw new IllegalArgumentException("an application cannot own " + path + "; choose another --path");
-            }
-            Blueprint.requireAbsolute("--install-dir", installDir);
-        }
-    }
-
     /** Describes a new ensemble in which every host votes. */
     public static Inventory of(Blueprint blueprint, List<String> hosts) {
         List<Server> servers = new ArrayList<>();
         hosts.forEach(host -> servers.add(new Server(servers.size() + 1L, host, Role.VOTER)));
         Transport transport = new Transport("ssh -o ConnectTimeout=10 -o ServerAliveInterval=10", null);
-        return new Inventory(FORMAT, blueprint, transport, false, 1, Rotation.NONE, servers, List.of());
+        return new Inventory(FORMAT, blueprint, transport, false, 1, Rotation.NONE, servers, List.of(), 0);
     }
 
     public List<Server> members() {
@@ -164,7 +140,7 @@ public record Inventory(
         List<Server> all = Stream.concat(servers.stream().filter(other -> other.id() != server.id()), Stream.of(server))
                 .sorted(Comparator.comparingLong(Server::id))
                 .toList();
-        return new Inventory(format, blueprint, transport, founded, generation, rotation, all, apps);
+        return new Inventory(format, blueprint, transport, founded, generation, rotation, all, apps, policyRevision);
     }
 
     /** Adopts the membership of the serving ensemble. */
@@ -185,19 +161,43 @@ public record Inventory(
                                 sid.value(),
                                 member.addresses().get(0).host(),
                                 member.isParticipant() ? Role.VOTER : Role.OBSERVER)));
-        return new Inventory(format, blueprint, transport, true, generation, rotation, List.copyOf(all.values()), apps);
+        return new Inventory(
+                format,
+                blueprint,
+                transport,
+                true,
+                generation,
+                rotation,
+                List.copyOf(all.values()),
+                apps,
+                policyRevision);
     }
 
-    /** Throws IllegalArgumentException if {@code app} has another subtree already, or would overlap that of another application. */
+    public Optional<App> app(String name) {
+        return apps.stream().filter(app -> app.name().equals(name)).findFirst();
+    }
+
+    /** Returns the applications for which the directory keeps working credentials. */
+    public List<App> activeApps() {
+        return apps.stream().filter(app -> !app.revoked()).toList();
+    }
+
+    /** Throws IllegalArgumentException if the subtree of {@code app} would overlap that of another application. */
     public void requireRoomFor(App app) {
         for (App other : apps) {
-            boolean overlaps = (app.path() + "/").startsWith(other.path() + "/")
-                    || other.path().startsWith(app.path() + "/");
-            if (other.name().equals(app.name()) ? !other.path().equals(app.path()) : overlaps) {
+            if (app.path() != null
+                    && other.path() != null
+                    && !other.name().equals(app.name())
+                    && ((app.path() + "/").startsWith(other.path() + "/")
+                            || other.path().startsWith(app.path() + "/"))) {
                 throw new IllegalArgumentException("the application " + other.name() + " already owns " + other.path()
-                        + ". Choose another name and path, or share a subtree with setAcl in the shell.");
+                        + ". Choose another --path, and give access with 'matriarch app grant'.");
             }
         }
+    }
+
+    public Inventory withPolicyRevision(long revision) {
+        return new Inventory(format, blueprint, transport, founded, generation, rotation, servers, apps, revision);
     }
 
     /** Adds {@code app}, or replaces the one with its name. */
@@ -205,11 +205,11 @@ public record Inventory(
         List<App> all = Stream.concat(
                         apps.stream().filter(other -> !other.name().equals(app.name())), Stream.of(app))
                 .toList();
-        return new Inventory(format, blueprint, transport, founded, generation, rotation, servers, all);
+        return new Inventory(format, blueprint, transport, founded, generation, rotation, servers, all, policyRevision);
     }
 
     public Inventory with(Transport changed) {
-        return new Inventory(format, blueprint, changed, founded, generation, rotation, servers, apps);
+        return new Inventory(format, blueprint, changed, founded, generation, rotation, servers, apps, policyRevision);
     }
 
     /** Returns a number that grows with each stage of each rotation. */
@@ -234,6 +234,7 @@ public record Inventory(
                 next == Rotation.NONE ? generation + 1 : generation,
                 next,
                 servers,
-                apps);
+                apps,
+                policyRevision);
     }
 }

@@ -1,0 +1,117 @@
+package io.matriarch.cli.provision;
+
+import io.matriarch.admin.member.OperationException;
+import io.matriarch.admin.member.StepRunner;
+import io.matriarch.cli.provision.directory.App;
+import io.matriarch.core.isolation.IsolationRule;
+import io.matriarch.core.isolation.IsolationRule.Grant;
+import io.matriarch.core.isolation.PrivateSubtree;
+import io.matriarch.wire.Id;
+import io.matriarch.wire.Permission;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code matriarch app grant}: gives an application access to znodes of another. */
+@Command(
+        name = "grant",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Let an application use a part of another application's subtree.%n",
+            "The grant covers PATH and everything below it, and never exceeds the owner's own rights. It replaces an"
+                    + " earlier grant for the same name and path.%n",
+            ProvisionCommand.EXIT_CODES
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  matriarch app grant reports /billing/leader",
+            "  matriarch app grant reports /billing/queue --permissions cr",
+            "  matriarch app grant reports /billing/queue --remove"
+        })
+final class AppGrantCommand extends DirectoryCommand.Only {
+    @Parameters(index = "0", paramLabel = "NAME", description = "The application that gets access.")
+    private String name = "";
+
+    @Parameters(
+            index = "1",
+            paramLabel = "PATH",
+            description = "A znode of another application. It need not exist yet.")
+    private String path = "";
+
+    @Option(
+            names = "--permissions",
+            paramLabel = "LETTERS",
+            description = "Any of c (create), d (delete), r (read), w (write) and a (set ACLs) (default: r).")
+    private @Nullable String letters;
+
+    @Option(names = "--remove", description = "Withdraw the grant.")
+    private boolean removes;
+
+    private boolean wasGranted;
+
+    @Override
+    void execute(ManagedEnsemble ensemble, StepRunner runner)
+            throws OperationException, IOException, InterruptedException {
+
+        App app = AppCommand.named(ensemble.inventory(), name);
+        if (letters != null && removes) {
+            throw new IllegalArgumentException("--remove withdraws all permissions; omit --permissions");
+        } else if (letters != null && !letters.matches("[" + Permission.LETTERS + "]+")) {
+            throw new IllegalArgumentException(
+                    "--permissions '" + letters + "': expected letters of " + Permission.LETTERS + ", such as r or rw");
+        } else if (app.role() != App.Kind.APP && !removes) {
+            throw new IllegalArgumentException(
+                    name + " has the role " + app.role().word() + ", and only the role app can get a grant");
+        }
+        int permissions = letters == null ? Permission.READ : Permission.bits(letters);
+        Grant wanted;
+        try {
+            wanted = new Grant(permissions, path, Id.ANYONE);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("invalid PATH '" + path + "': " + e.getMessage(), e);
+        }
+        ensemble.administer(update -> apply(update.draft(), wanted));
+        if (!removes) {
+            print(name + " has the permissions " + Permission.letters(permissions) + " at and below " + path + ".");
+        } else {
+            print(
+                    wasGranted
+                            ? "Removed the grant of " + name + " for " + path + "."
+                            : name + " had no grant for " + path + ".");
+        }
+        AppCommand.named(ensemble.inventory(), name).parsedRules().stream()
+                .filter(rule -> rule instanceof Grant other && !other.path().equals(path) && overlaps(other.path()))
+                .map(rule -> ((Grant) rule).path())
+                .distinct()
+                .forEach(other -> report("Warning: " + name + " still has its grant for " + other + "."));
+        Enforcement.of(ensemble, runner).warnIfIgnored(runner);
+    }
+
+    private boolean overlaps(String other) {
+        return path.startsWith(other + "/") || other.startsWith(path + "/");
+    }
+
+    private void apply(PolicyDraft draft, Grant wanted) throws OperationException {
+        wasGranted |= draft.remove(name, rule -> isReplaced(rule, wanted));
+        if (removes) {
+            return;
+        }
+        PrivateSubtree subtree = draft.policy().subtreeOf(path);
+        if (subtree == null) {
+            throw new OperationException(
+                    path + " is in no application's subtree, so its ACL decides. See 'matriarch app list'.");
+        } else if (subtree.owners().stream().anyMatch(owner -> name.equals(draft.nameOf(owner)))) {
+            throw new OperationException(
+                    name + " owns " + subtree.root() + " already. NAME is the application that gets access.");
+        }
+        draft.identitiesOf(name).forEach(identity -> draft.add(new Grant(wanted.permissions(), path, identity)));
+    }
+
+    private boolean isReplaced(IsolationRule rule, Grant wanted) {
+        return rule instanceof Grant old
+                && old.path().equals(path)
+                && (removes || old.permissions() != wanted.permissions());
+    }
+}

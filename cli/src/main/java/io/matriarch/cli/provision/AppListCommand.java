@@ -1,0 +1,166 @@
+package io.matriarch.cli.provision;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.matriarch.admin.member.OperationException;
+import io.matriarch.admin.member.StepRunner;
+import io.matriarch.cli.provision.directory.App;
+import io.matriarch.cli.provision.directory.App.Share;
+import io.matriarch.cli.terminal.Table;
+import io.matriarch.core.isolation.IsolationRule;
+import io.matriarch.core.isolation.IsolationRule.Grant;
+import io.matriarch.wire.Permission;
+import io.matriarch.wire.text.Sizes;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.LongFunction;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code matriarch app list}: the applications with their usage and clients. */
+@Command(
+        name = "list",
+        mixinStandardHelpOptions = true,
+        description = {
+            "List the applications with their usage, limits, clients and grants.%n",
+            "A + after the number of clients means that a server could not be queried.%n",
+            ProvisionCommand.EXIT_CODES
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {"  matriarch app list", "  matriarch app list --json"})
+final class AppListCommand extends DirectoryCommand.Only {
+    @Option(names = "--json", description = "Print one JSON object.")
+    private boolean isJson;
+
+    private final Map<String, Shares.@Nullable Usage> usages = new HashMap<>();
+    private final SortedSet<String> otherNames = new TreeSet<>();
+
+    @Override
+    void execute(ManagedEnsemble ensemble, StepRunner runner)
+            throws OperationException, IOException, InterruptedException {
+
+        // The first round creates missing quotas, and the second reads them.
+        ensemble.administer(PolicyUpdate.Change.NONE);
+        ensemble.administer(update -> {
+            for (App app : ensemble.inventory().apps()) {
+                usages.put(
+                        app.name(), app.path() == null ? null : update.shares().usage(app.path()));
+            }
+            for (IsolationRule rule : update.draft().policy().rules()) {
+                String name = update.draft().nameOf(rule.identity());
+                if (name != null && !usages.containsKey(name)) {
+                    otherNames.add(name);
+                }
+            }
+        });
+        List<App> apps = ensemble.inventory().apps().stream()
+                .sorted(Comparator.comparing(App::name))
+                .toList();
+        ConnectedClients clients = ConnectedClients.of(ensemble);
+        Enforcement enforcement = Enforcement.of(ensemble, runner);
+        if (isJson) {
+            printJson(apps, clients, enforcement);
+        } else if (apps.isEmpty()) {
+            print("There are no applications. Add one with: "
+                    + command("app add NAME", ensemble.directory().root()));
+        } else {
+            printText(apps, clients);
+        }
+        clients.failures().forEach(failure -> report("Warning: the numbers of clients are partial: " + failure));
+        if (!otherNames.isEmpty()) {
+            report("The policy also has rules for " + String.join(", ", otherNames)
+                    + ", which this directory did not add.");
+        }
+        enforcement.warnIfIgnored(runner);
+    }
+
+    /** Returns the letters of the permissions by path. */
+    private static SortedMap<String, String> grants(App app) {
+        SortedMap<String, Integer> bits = new TreeMap<>();
+        for (IsolationRule rule : app.parsedRules()) {
+            if (rule instanceof Grant grant) {
+                bits.merge(grant.path(), grant.permissions(), (one, other) -> one | other);
+            }
+        }
+        SortedMap<String, String> letters = new TreeMap<>();
+        bits.forEach((path, permissions) -> letters.put(path, Permission.letters(permissions)));
+        return letters;
+    }
+
+    private @Nullable Long used(App app, Function<Shares.Usage, Long> part) {
+        Shares.Usage usage = usages.get(app.name());
+        return usage == null ? null : part.apply(usage);
+    }
+
+    private static @Nullable Long limit(long value) {
+        return value == Share.NO_LIMIT ? null : Long.valueOf(value);
+    }
+
+    private void printJson(List<App> apps, ConnectedClients clients, Enforcement enforcement) {
+        ObjectNode json = JsonNodeFactory.instance
+                .objectNode()
+                .put(
+                        "enforced",
+                        enforcement.ignoring().isEmpty()
+                                && !enforcement.enforcing().isEmpty())
+                .put("clientsComplete", clients.failures().isEmpty());
+        ArrayNode all = json.putArray("apps");
+        for (App app : apps) {
+            ArrayNode grants = all.addObject()
+                    .put("name", app.name())
+                    .put("role", app.role().word())
+                    .put("path", app.path())
+                    .put("znodes", used(app, Shares.Usage::znodes))
+                    .put("maxZnodes", limit(app.share().maxZnodes()))
+                    .put("bytes", used(app, Shares.Usage::bytes))
+                    .put("maxBytes", limit(app.share().maxBytes()))
+                    .put("clients", clients.count(app.name()))
+                    .put("revoked", app.revoked())
+                    .putArray("grants");
+            grants(app)
+                    .forEach((path, letters) ->
+                            grants.addObject().put("path", path).put("permissions", letters));
+        }
+        print(json.toString());
+    }
+
+    private void printText(List<App> apps, ConnectedClients clients) {
+        Function<Function<App, String>, List<String>> column =
+                cell -> apps.stream().map(cell).toList();
+        String partial = clients.failures().isEmpty() ? "" : "+";
+        Table table = new Table();
+        table.text("name", column.apply(App::name));
+        table.text("role", column.apply(app -> app.role().word()));
+        table.text("path", column.apply(app -> Objects.requireNonNullElse(app.path(), "-")));
+        table.numbers(
+                "znodes",
+                column.apply(app ->
+                        ofLimit(used(app, Shares.Usage::znodes), app.share().maxZnodes(), Long::toString)));
+        table.numbers(
+                "bytes",
+                column.apply(app -> ofLimit(
+                        used(app, Shares.Usage::bytes), app.share().maxBytes(), n -> Sizes.scaled((double) n, "B"))));
+        table.numbers("clients", column.apply(app -> clients.count(app.name()) + partial));
+        table.text("state", column.apply(app -> app.revoked() ? "revoked" : "active"));
+        table.text("grants", column.apply(app -> grants(app).entrySet().stream()
+                .map(grant -> grant.getKey() + " (" + grant.getValue() + ")")
+                .collect(Collectors.joining(", "))));
+        table.lines().forEach(this::print);
+    }
+
+    private static String ofLimit(@Nullable Long used, long limit, LongFunction<String> format) {
+        return used == null ? "-" : format.apply(used) + (limit == Share.NO_LIMIT ? "" : " of " + format.apply(limit));
+    }
+}
