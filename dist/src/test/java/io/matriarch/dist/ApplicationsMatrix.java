@@ -80,8 +80,8 @@ class ApplicationsMatrix extends LocalDeployment {
                     .isPositive();
         }
         assertThat(refused(as("reports", "get /billing/open"))).contains("permission");
-        run(
-                "mkdir stale && cp -r ensemble/[a-k]* ensemble/session-secrets stale && cp -r ensemble/local/127.0.0.1/data/version-2 saved");
+        run("mkdir stale && cp -r ensemble/[a-k]* ensemble/session-secrets stale");
+        run("cp -r ensemble/local/127.0.0.1/data/version-2 saved");
 
         run("matriarch app grant reports /billing/leader --remove && matriarch app revoke ann");
         assertThat(run("matriarch app add billing --max-znodes 1 2>&1")).contains("above the limit");

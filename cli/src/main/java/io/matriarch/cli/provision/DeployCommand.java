@@ -15,7 +15,8 @@ import picocli.CommandLine.Mixin;
         description = {
             "Install and start the servers that init has described.%n",
             "The command copies each host's directory over ssh, and runs its setup script. It then waits"
-                    + " until all servers are serving, and protects the root znode and the applications. Repeat it after an interruption or a restore, or"
+                    + " until all servers are serving, and protects the root znode and the applications."
+                    + " Repeat it after an interruption or a restore, or"
                     + " to set up a member whose host or disk was wiped. It never restarts or upgrades a server, and"
                     + " refuses a host with another server's data.%n",
             ProvisionCommand.EXIT_CODES

@@ -24,7 +24,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Write the configuration and certificates of a new ensemble.%n",
             "The command creates one directory for each host, and contexts for the administrator and the"
-                    + " backup. Every port requires a certificate, and applications are isolated from each other. It contacts no host and overwrites no file. Loopback"
+                    + " backup. Every port requires a certificate, and applications are isolated from each other."
+                    + " It contacts no host and overwrites no file. Loopback"
                     + " addresses give an ensemble on this machine, with its data in DIR/local.%n",
             ProvisionCommand.EXIT_CODES
         },

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * An editable copy of the isolation policy that keeps comments, and the lines that it does not understand.
  *
  * <p>One comment has a revision, which grows with each change that a command makes. A directory remembers the last revision that it has
- * seen. If the ensemble has a lower one, it was restored from a backup. Otherwise the directory may be an old copy, and the ensemble is right.
+ * seen. If the ensemble has a lower one, it was restored from a backup. Otherwise the directory may be an old copy, and the ensemble
+ * is right.
  */
 final class PolicyDraft {
     private static final Pattern REVISION = Pattern.compile("# revision (\\d{1,18})\\b.*");

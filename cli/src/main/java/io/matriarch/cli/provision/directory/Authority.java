@@ -64,7 +64,8 @@ final class Authority {
     /**
      * Makes sure that {@code file} has a certificate from the generation that is due. A client has no {@code hosts}.
      *
-     * <p>A new certificate starts after {@code revokedUpToSeconds}, and after the one that it replaces, so that a revocation can tell them apart.
+     * <p>A new certificate starts after {@code revokedUpToSeconds}, and after the one that it replaces, so that a revocation can tell
+     * them apart.
      */
     void writeKeyStore(Path file, String name, List<String> hosts, long revokedUpToSeconds)
             throws GeneralSecurityException, IOException {
