@@ -68,6 +68,11 @@ public final class ZnodePath {
         return parent.equals(ROOT) ? ROOT + name : parent + "/" + name;
     }
 
+    /** Whether {@code path} is {@code top} or one of its descendants. {@code top} must be valid, and not the root. */
+    public static boolean isAtOrBelow(String path, String top) {
+        return path.startsWith(top) && (path.length() == top.length() || path.charAt(top.length()) == '/');
+    }
+
     /** The last component of a valid path; empty for the root. */
     public static String nameOf(String path) {
         return path.substring(path.lastIndexOf('/') + 1);

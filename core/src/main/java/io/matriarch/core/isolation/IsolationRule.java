@@ -38,11 +38,6 @@ public sealed interface IsolationRule {
             requireIdentity(identity);
         }
 
-        /** Whether {@code other} is at or below the path of this grant. */
-        public boolean covers(String other) {
-            return other.startsWith(path) && (other.length() == path.length() || other.charAt(path.length()) == '/');
-        }
-
         @Override
         public String text() {
             return "grant " + Permission.letters(permissions) + " " + escape(path) + " " + textOf(identity);

@@ -12,6 +12,7 @@ import io.matriarch.wire.Permission;
 import io.matriarch.wire.client.ErrorCode;
 import io.matriarch.wire.client.KeeperRequest;
 import io.matriarch.wire.client.OpCode;
+import io.matriarch.wire.client.OpResult;
 import io.matriarch.wire.client.Request;
 import io.matriarch.wire.client.Response;
 import java.util.List;
@@ -79,6 +80,9 @@ class PrivateSubtreesTest {
     void theOwner_isStillBoundByAcls_andByItsQuota() {
         assertThat(a.err(get("/a/leader/secret"))).isEqualTo(ErrorCode.NO_AUTH);
         assertThat(a.err(get("/zookeeper/quota/a/zookeeper_stats"))).isZero();
+        assertThat(a.answer(new Request.Multi(List.of(new Request.Check("/zookeeper/quota/a", -1))))
+                        .body())
+                .isEqualTo(new Response.MultiResults(List.of(new OpResult(OpCode.CHECK, ErrorCode.OK, null))));
         assertThat(a.err(TestClient.set("/zookeeper/quota/a/zookeeper_limits", -1)))
                 .isEqualTo(ErrorCode.NO_AUTH);
         assertThat(a.err(TestClient.create(OpCode.CREATE, "/zookeeper/quota/shop/zookeeper_limits", 0)))
@@ -94,10 +98,21 @@ class PrivateSubtreesTest {
     }
 
     @Test
+    void aFormerOwner_losesAccessWithItsNextRequest() {
+        assertThat(a.err(get("/a/leaders"))).isZero();
+
+        shared.require(new Request.SetData(IsolationPolicy.PATH, Bytes.utf8("private /a x509:CN=successor"), -1));
+
+        assertThat(a.err(get("/a/leaders"))).isEqualTo(ErrorCode.NO_AUTH);
+    }
+
+    @Test
     void aNestedSubtree_excludesTheOuterOwner_evenIfItsRootIsMissing() {
         shared.require(SharedServer.policyWith("private /a/leaders x509:CN=b\nprivate /a/new x509:CN=b"));
 
         assertThat(b.err(get("/a/leaders"))).isZero();
+        assertThat(a.err(get("/a/leader"))).isZero();
+        assertThat(a.err(TestClient.set("/a/leader", -1))).isZero();
         assertThat(List.of(
                         get("/a/leaders"),
                         new Request.Delete("/a/leaders", -1),

@@ -11,6 +11,7 @@ import io.matriarch.core.tree.DataTree;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Id;
 import io.matriarch.wire.Permission;
+import io.matriarch.wire.ZnodePath;
 import io.matriarch.wire.client.ErrorCode;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -41,6 +42,17 @@ public final class AccessControl {
 
     private final AclChecks checks;
     private final AclSchemes schemes;
+
+    /** The last lookup that found an owner. Pipelined reads are so cheap that a lookup for each would add a fifth to their cost. */
+    private @Nullable Owned lastOwned;
+
+    /** A subtree, without another inside it, in which the policy gives a client every permission. Any thread may replace it. */
+    private record Owned(IsolationPolicy policy, List<Id> identities, PrivateSubtree subtree) {
+        @SuppressWarnings("ReferenceEquality") // both are immutable, and the comparison must be cheap
+        boolean covers(IsolationPolicy current, List<Id> client, String path) {
+            return current == policy && client == identities && ZnodePath.isAtOrBelow(path, subtree.root());
+        }
+    }
 
     AccessControl(AclChecks checks, AclSchemes schemes) {
         this.checks = checks;
@@ -78,11 +90,14 @@ public final class AccessControl {
      */
     public int check(
             IsolationPolicy policy, String path, @Nullable List<Acl> acl, int permission, List<Id> identities) {
-        PrivateSubtree subtree = policy.subtreeOf(path);
-        boolean isPermitted = admits(subtree, path, permission, identities)
-                && (acl == null
-                        || permits(acl, permission, identities)
-                        || (subtree != null && grants(acl, permission, subtree.owners())));
+        Owned last = lastOwned;
+        PrivateSubtree owned = last != null && last.covers(policy, identities, path) ? last.subtree : null;
+        PrivateSubtree subtree = owned != null ? owned : policy.subtreeOf(path);
+        boolean isPermitted =
+                (subtree == null || owned != null || admits(policy, subtree, path, permission, identities))
+                        && (acl == null
+                                || permits(acl, permission, identities)
+                                || (subtree != null && grants(acl, permission, subtree.owners())));
         if (!isPermitted && !isAdministrator(policy, identities)) {
             return ErrorCode.NO_AUTH;
         }
@@ -104,20 +119,19 @@ public final class AccessControl {
         return isSuper(identities) || policy.namesAdministrator(identities);
     }
 
-    private boolean admits(@Nullable PrivateSubtree subtree, String path, int permission, List<Id> identities) {
-        if (subtree == null) {
-            return true;
-        }
-        for (int i = 0; i < subtree.owners().size() && (subtree.permissions() & permission) != 0; i++) {
-            // Equality is the usual case, and is much faster than a scheme's matching.
-            Id owner = subtree.owners().get(i);
-            if (identities.contains(owner) || matches(owner, identities)) {
+    private boolean admits(
+            IsolationPolicy policy, PrivateSubtree subtree, String path, int permission, List<Id> identities) {
+        for (Id owner : subtree.owners()) {
+            if ((subtree.permissions() & permission) != 0 && matches(owner, identities)) {
+                if (subtree.permissions() == Permission.ALL && !policy.hasPrivateBelow(subtree.root())) {
+                    lastOwned = new Owned(policy, List.copyOf(identities), subtree);
+                }
                 return true;
             }
         }
         for (IsolationRule.Grant grant : subtree.grants()) {
             if ((grant.permissions() & permission) != 0
-                    && grant.covers(path)
+                    && ZnodePath.isAtOrBelow(path, grant.path())
                     && matches(grant.identity(), identities)) {
                 return true;
             }
