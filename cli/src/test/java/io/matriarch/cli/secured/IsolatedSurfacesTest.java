@@ -27,6 +27,7 @@ import io.matriarch.wire.text.Hex;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -531,7 +532,7 @@ class IsolatedSurfacesTest {
     }
 
     private String scrape(String... lines) throws Exception {
-        try (Socket socket = new Socket("127.0.0.1", metricsPort)) {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), metricsPort)) {
             socket.setSoTimeout(60_000);
             socket.getOutputStream().write(head("GET /metrics", lines).getBytes(StandardCharsets.UTF_8));
             return readAll(socket);

@@ -13,6 +13,7 @@ import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.MatriarchServer;
 import io.matriarch.server.config.ServerConfig;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
@@ -98,7 +100,7 @@ class SecretChangeTest {
             start(sid, List.of(OLD));
         }
         startOwners();
-        TreeSet<String> sessions = sessions();
+        Set<String> sessions = sessions();
         for (List<String> secrets : List.of(List.of(NEW, OLD), List.of(NEW))) {
             for (int sid : ports.keySet()) {
                 servers.remove(sid).close();
@@ -185,10 +187,11 @@ class SecretChangeTest {
         await().atMost(BOUND).untilAsserted(() -> assertThat(process.output()).contains(lines));
     }
 
-    private TreeSet<String> sessions() throws IOException {
+    private Set<String> sessions() throws IOException {
         TreeSet<String> sessions = new TreeSet<>();
         for (int sid : servers.keySet()) {
-            SESSION.matcher(FourLetterWord.send(new InetSocketAddress("127.0.0.1", ports.get(sid)), "cons", BOUND))
+            SESSION.matcher(FourLetterWord.send(
+                            new InetSocketAddress(InetAddress.getLoopbackAddress(), ports.get(sid)), "cons", BOUND))
                     .results()
                     .map(MatchResult::group)
                     .forEach(sessions::add);
