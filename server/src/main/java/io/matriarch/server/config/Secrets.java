@@ -14,7 +14,7 @@ public final class Secrets {
     private static final Pattern SECRET = Pattern.compile("pass|pas+w|pwd|pw$|secret|credential|digest|auth.?token");
 
     /** Key groups that include secrets. An unknown key in such a group could be a misspelled secret. */
-    private static final Pattern WITH_SECRETS = Pattern.compile("^ssl\\.|^admin\\.|AuthenticationProvider\\.");
+    private static final Pattern WITH_SECRETS = Pattern.compile("(^|\\.)ssl\\.|^admin\\.|AuthenticationProvider\\.");
 
     /** Further names of credentials, which other libraries in the same JVM use. */
     private static final Pattern FOREIGN_SECRET = Pattern.compile("token|(api|access|private|license).?key");
