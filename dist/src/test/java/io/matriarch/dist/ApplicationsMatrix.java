@@ -31,7 +31,7 @@ class ApplicationsMatrix extends LocalDeployment {
     }
 
     private void assertRevoked(String context) {
-        assertThat(refused(as(context, "--wait 3s ls /"))).doesNotContain("zookeeper]");
+        assertThat(refused(as(context, "--wait 30s ls /"))).containsAnyOf("revoked", "uthentication failed");
     }
 
     private JsonNode listed(String name) throws IOException {
@@ -71,7 +71,16 @@ class ApplicationsMatrix extends LocalDeployment {
         ProcessResult otherRole = command("matriarch app add eye --role admin").run(BOUND);
         assertThat(otherRole.exitCode()).isEqualTo(2);
 
-        run("matriarch app grant reports /billing/leader && matriarch app add billing --max-znodes 100 --max-bytes 1m");
+        run("matriarch app grant reports /billing/leader --context ensemble/apps/ann");
+        assertThat(run("matriarch history /zookeeper/isolation --from ensemble/local/127.0.0.1/data"))
+                .contains("CN=ann");
+        assertThat(command("matriarch app list --context ensemble/apps/billing")
+                        .run(BOUND)
+                        .exitCode())
+                .isEqualTo(2);
+        assertThat(run("matriarch app add billing --max-znodes 100 --max-bytes 1m"))
+                .contains("up to 100 znodes")
+                .doesNotContain("Copy");
         try (ChildProcess leader = lead()) {
             assertThat(run("matriarch leader --context ensemble/apps/reports /billing/leader"))
                     .contains(" leads");

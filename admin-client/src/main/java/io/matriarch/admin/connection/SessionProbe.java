@@ -31,6 +31,7 @@ public final class SessionProbe {
     private enum Verdict {
         UNREACHABLE,
         TLS_MISMATCH,
+        REVOKED,
         MAY_OPEN
     }
 
@@ -76,8 +77,9 @@ public final class SessionProbe {
         }
         return targets.stream()
                 .map(target -> target.latest.verdict())
-                .allMatch(verdict ->
-                        verdict == Verdict.TLS_MISMATCH || (verdict == Verdict.UNREACHABLE && !waitsForStart));
+                .allMatch(verdict -> verdict == Verdict.TLS_MISMATCH
+                        || verdict == Verdict.REVOKED
+                        || (verdict == Verdict.UNREACHABLE && !waitsForStart));
     }
 
     /** Probes all servers now, after an attempt that has already failed. Blocks until they are done, at most until the deadline. */
@@ -139,15 +141,28 @@ public final class SessionProbe {
                     .orElseThrow();
         }
 
+        /** The protocol has no response for a revoked certificate, but a four-letter word does. */
+        private boolean isRevokedAt(Address server) {
+            try {
+                return network.access().isSecure()
+                        && FourLetterWord.send(network, server, "srvr").contains("credentials are revoked");
+            } catch (IOException e) {
+                return false;
+            }
+        }
+
         private Observation observe(Address server) {
             Observation listening = new Observation(Verdict.MAY_OPEN, "is listening but did not open a session");
             try {
                 network.connectPlaintext(server).close();
-                if (latest.verdict() != Verdict.TLS_MISMATCH) {
+                if (latest.verdict() != Verdict.TLS_MISMATCH && latest.verdict() != Verdict.REVOKED) {
                     latest = listening;
                 }
                 String mismatch = network.diagnosis(server, () -> TlsDiagnosis.TIMEOUT_MILLIS)
                         .sessionMismatch(address.host());
+                if (mismatch == null && isRevokedAt(server)) {
+                    return new Observation(Verdict.REVOKED, "refuses this client's certificate, which is revoked");
+                }
                 return mismatch == null ? listening : new Observation(Verdict.TLS_MISMATCH, "has a " + mismatch);
             } catch (UnknownHostException e) {
                 return new Observation(Verdict.UNREACHABLE, "cannot be resolved: unknown host");

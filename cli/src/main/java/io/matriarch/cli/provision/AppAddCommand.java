@@ -106,6 +106,7 @@ final class AppAddCommand extends DirectoryCommand.Only {
                 .app(name)
                 .map(App::revoked)
                 .orElse(liveRules.stream().anyMatch(Revocation.class::isInstance));
+        boolean isKnown = directory.inventory().app(name).isPresent();
         boolean isReplaced = wasRevoked || (wantsNewKey && !liveRules.isEmpty());
         AppCredentials credentials = new AppCredentials(directory, app);
         if (directory.inventory().blueprint().tls()) {
@@ -120,7 +121,7 @@ final class AppAddCommand extends DirectoryCommand.Only {
         }
         // A name that is new to the directory gets its certificate when it is recorded, which is after the policy is
         // stored.
-        if (isReplaced && directory.inventory().app(name).isPresent()) {
+        if (isReplaced && isKnown) {
             credentials.replace();
         }
         Id identity = credentials.identity();
@@ -131,7 +132,9 @@ final class AppAddCommand extends DirectoryCommand.Only {
                     AppCommand.named(directory.inventory(), name).share(),
                     directory.inventory().blueprint());
         }
-        printFiles(directory, app);
+        if (!hasLimits() || !isKnown || isReplaced || installDir != null) {
+            printFiles(directory, app);
+        }
         if (wasRevoked) {
             print("\n" + name + " was revoked, and has new credentials. The old ones stay revoked.");
         } else if (isReplaced) {
@@ -221,6 +224,12 @@ final class AppAddCommand extends DirectoryCommand.Only {
     }
 
     private void reportShare(Share share, Blueprint blueprint) {
+        print(name + " may have " + limit(share.maxZnodes()) + " znodes and " + limit(share.maxBytes())
+                + " bytes of data.");
+        if (share.maxZnodes() != Share.NO_LIMIT || share.maxBytes() != Share.NO_LIMIT) {
+            report(
+                    "A write above a limit fails with QuotaExceeded. Clients that do not know this error, such as kazoo 2.8, stop working.");
+        }
         if (usage != null) {
             warnIfAbove(usage.znodes(), share.maxZnodes(), "znodes");
             warnIfAbove(usage.bytes(), share.maxBytes(), "bytes");
@@ -229,6 +238,10 @@ final class AppAddCommand extends DirectoryCommand.Only {
             report("Warning: the limits are not enforced unless the servers have enforceQuota=true, which is not among"
                     + " the settings in ensemble.json.");
         }
+    }
+
+    private static String limit(long value) {
+        return value == Share.NO_LIMIT ? "any number of" : "up to " + value;
     }
 
     private void warnIfAbove(long used, long limit, String unit) {

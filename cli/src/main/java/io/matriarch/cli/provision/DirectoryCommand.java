@@ -6,6 +6,7 @@ import io.matriarch.admin.member.StepRunner;
 import io.matriarch.cli.contact.Context;
 import io.matriarch.cli.contact.Contexts;
 import io.matriarch.cli.option.TimeSpan;
+import io.matriarch.cli.provision.directory.App;
 import io.matriarch.cli.provision.directory.EnsembleDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,7 +51,7 @@ abstract class DirectoryCommand extends ProvisionCommand {
                             + " has no readable ensemble.json: expected a directory that this user created with 'matriarch init'");
         }
         try (EnsembleDirectory directory = EnsembleDirectory.open(root)) {
-            execute(new ManagedEnsemble(directory, runner), runner);
+            execute(new ManagedEnsemble(directory, actingContext(directory), runner), runner);
         }
     }
 
@@ -77,17 +78,35 @@ abstract class DirectoryCommand extends ProvisionCommand {
     /** Returns the context that leads to the directory. */
     abstract @Nullable Context selectedContext();
 
-    /** Returns the directory whose administrator has this context, if there is one. */
+    /** Returns the directory in which this context is that of the administrator or of a named one, if there is one. */
     private static @Nullable Path directoryOf(@Nullable Context context) {
         if (context == null) {
             return null;
         }
-        Path root = context.file().resolveSibling("..").normalize();
+        Path own = context.file().resolveSibling("").normalize();
+        Path root = own.resolve(own.endsWith("admin") ? ".." : "../..").normalize();
         return EnsembleDirectory.existsAt(root)
-                        && root.resolve("admin")
-                                .equals(context.file().normalize().getParent())
+                        && (own.equals(root.resolve("admin")) || own.startsWith(root.resolve("apps")))
                 ? root
                 : null;
+    }
+
+    /** Returns the context of the named administrator that the user has selected, so that the audit log names the person. */
+    private Path actingContext(EnsembleDirectory directory) throws IOException {
+        Context selected = named == null ? selectedContext() : null;
+        for (App app : directory.inventory().apps()) {
+            if (selected != null
+                    && Files.exists(directory.of(app))
+                    && selected.file().toRealPath().startsWith(directory.of(app).toRealPath())) {
+                if (app.role() == App.Kind.ADMIN) {
+                    return directory.of(app);
+                } else if (hasOption("--context") || !Files.exists(DEFAULT_DIRECTORY)) {
+                    throw new IllegalArgumentException("the context of " + app.name()
+                            + " is not an administrator's. Use --dir, or another context.");
+                }
+            }
+        }
+        return directory.admin();
     }
 
     /** A command that cannot work without the directory, and therefore needs no connection options. */
@@ -95,7 +114,7 @@ abstract class DirectoryCommand extends ProvisionCommand {
         @Option(
                 names = "--context",
                 paramLabel = "NAME|PATH",
-                description = "The administrator's context in that directory, instead of --dir.")
+                description = "An administrator's context in that directory, instead of --dir.")
         private @Nullable String context;
 
         @Override

@@ -16,6 +16,7 @@ import io.matriarch.core.quorum.Configuration;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,10 +34,12 @@ final class ManagedEnsemble {
     static final int TIMEOUT_MILLIS = 5_000;
 
     private final EnsembleDirectory directory;
+    private final Path adminContext;
     private final StepRunner runner;
     private final HostSetup hosts;
 
-    ManagedEnsemble(EnsembleDirectory directory, StepRunner runner) {
+    ManagedEnsemble(EnsembleDirectory directory, Path adminContext, StepRunner runner) {
+        this.adminContext = adminContext;
         this.directory = directory;
         this.runner = runner;
         this.hosts = new HostSetup(directory, runner);
@@ -59,7 +62,7 @@ final class ManagedEnsemble {
         return new Network(
                 null,
                 (int) Math.max(1, Math.min(TIMEOUT_MILLIS, runner.leftMillis())),
-                Context.read(directory.admin()).access());
+                Context.read(adminContext).access());
     }
 
     EnsembleReport query() {

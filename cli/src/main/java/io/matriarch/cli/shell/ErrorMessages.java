@@ -45,7 +45,7 @@ final class ErrorMessages {
             return ShellException.failed(
                     e.code().name(),
                     "Insufficient permission : " + path
-                            + "; deleting it needs a permission on its parent. Znodes deleted below it: at least "
+                            + "; deleting it needs a permission on its parent. Znodes deleted so far: at least "
                             + deleted);
         } else if (e.code() == KeeperException.Code.NOTEMPTY) {
             text = "Node not empty: " + path + "; another client keeps creating znodes there, so stop that client";

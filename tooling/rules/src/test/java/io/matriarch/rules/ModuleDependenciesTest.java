@@ -41,7 +41,7 @@ class ModuleDependenciesTest {
 
     @Test
     void core_usesWire() {
-        mayUse("core", "io.matriarch.wire..");
+        mayUse("core", "io.matriarch.wire..", "javax.crypto..");
     }
 
     @Test

@@ -117,7 +117,8 @@ public final class ConnectString {
             return mismatch != null
                     ? address + " has a " + mismatch
                     : address
-                            + " accepts connections but opens no session (does its ensemble have a leader, or wait for old leases after a restore?)";
+                            + " accepts connections but opens no session (does its ensemble have a leader, or wait for old leases after a"
+                            + " restore? Is this client's certificate revoked?)";
         } catch (ConnectException e) {
             return address + " refuses connections";
         } catch (SocketTimeoutException e) {

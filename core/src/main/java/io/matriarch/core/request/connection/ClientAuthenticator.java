@@ -53,6 +53,11 @@ public final class ClientAuthenticator {
         this.output = output;
     }
 
+    /** Handles a new connection, which is closed if its certificate is revoked. */
+    public void connected(Now now, ClientConnection link) {
+        revocations.check(now, link);
+    }
+
     /**
      * Handles an authentication request, or rejects another request if required authentication is missing. Returns false if the request
      * should be processed normally.

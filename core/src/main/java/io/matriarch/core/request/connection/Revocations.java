@@ -36,7 +36,7 @@ public final class Revocations {
     }
 
     /** Closes the connection if it has a revoked identity. */
-    public void check(Now now, ClientConnection link) {
+    void check(Now now, ClientConnection link) {
         ClientIdentities identities = link.identities();
         if (enforced.isRevoked(identities.list(), identities.issuedSeconds())) {
             refuse(now, link, identities.list());

@@ -138,17 +138,7 @@ public final class ClientService {
 
         // Entry points.
         events = new ConnectionEvents(
-                serving,
-                connections,
-                sessions,
-                blocked,
-                authenticator,
-                revocations,
-                timeouts,
-                output,
-                intake,
-                deferred,
-                memory);
+                serving, connections, sessions, blocked, authenticator, timeouts, output, intake, deferred, memory);
         upstreamEvents = new UpstreamEvents(
                 database, audit, revocations, outcomes, handshakes, forwarder, responder, intake, outputMemory, memory);
         transitions = new ServingTransitions(

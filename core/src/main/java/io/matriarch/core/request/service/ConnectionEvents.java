@@ -11,7 +11,6 @@ import io.matriarch.core.request.connection.ClientMemory;
 import io.matriarch.core.request.connection.ClientOutput;
 import io.matriarch.core.request.connection.ClientSessions;
 import io.matriarch.core.request.connection.ConnectionTimeouts;
-import io.matriarch.core.request.connection.Revocations;
 import io.matriarch.core.request.connection.ServingState;
 import io.matriarch.wire.Bytes;
 
@@ -22,7 +21,6 @@ final class ConnectionEvents {
     private final ClientSessions sessions;
     private final BlockedSessions blocked;
     private final ClientAuthenticator authenticator;
-    private final Revocations revocations;
     private final ConnectionTimeouts timeouts;
     private final ClientOutput output;
     private final FrameIntake intake;
@@ -35,7 +33,6 @@ final class ConnectionEvents {
             ClientSessions sessions,
             BlockedSessions blocked,
             ClientAuthenticator authenticator,
-            Revocations revocations,
             ConnectionTimeouts timeouts,
             ClientOutput output,
             FrameIntake intake,
@@ -46,7 +43,6 @@ final class ConnectionEvents {
         this.sessions = sessions;
         this.blocked = blocked;
         this.authenticator = authenticator;
-        this.revocations = revocations;
         this.timeouts = timeouts;
         this.output = output;
         this.intake = intake;
@@ -79,7 +75,8 @@ final class ConnectionEvents {
             timeouts.scheduleScan(now);
         }
         deferred.start(now);
-        revocations.check(now, connections.add(now, client, sessions.rules().hasLinearizableReads()));
+        authenticator.connected(
+                now, connections.add(now, client, sessions.rules().hasLinearizableReads()));
     }
 
     void clientFrame(Now now, LinkId id, Bytes frame) {

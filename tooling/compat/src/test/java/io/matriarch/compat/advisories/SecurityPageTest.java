@@ -18,7 +18,8 @@ class SecurityPageTest {
     /** Surefire starts tests in their module's directory. */
     private static final Path ROOT = Path.of("..", "..");
 
-    private static final List<String> TEST_DIRECTORIES = List.of("tooling/compat/src/test/java", "cli/src/test/java");
+    private static final List<String> TEST_DIRECTORIES =
+            List.of("tooling/compat/src/test/java", "cli/src/test/java", "core/src/test/java");
 
     /** A test class, optionally with a method. */
     private static final Pattern TEST_NAME = Pattern.compile("`([A-Z]\\w*(?:Checks|Test|Matrix))(?:\\.(\\w+))?`");
