@@ -144,10 +144,12 @@ public final class SessionProbe {
         /** The protocol has no response for a revoked certificate, but a four-letter word does. */
         private boolean isRevokedAt(Address server) {
             try {
-                return network.access().isSecure()
-                        && FourLetterWord.send(network, server, "srvr").contains("credentials are revoked");
-            } catch (IOException e) {
+                if (network.access().isSecure()) {
+                    FourLetterWord.send(network, server, "srvr");
+                }
                 return false;
+            } catch (IOException e) {
+                return String.valueOf(e.getMessage()).contains("credentials are revoked");
             }
         }
 
