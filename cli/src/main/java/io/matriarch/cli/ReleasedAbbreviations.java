@@ -10,6 +10,8 @@ final class ReleasedAbbreviations {
 
     static void addTo(CommandLine root) {
         keep(root, "adopt", "--help", "--h", "--he");
+        keep(root, "deploy", "--dir", "--d");
+        keep(root, "deploy", "--package", "--p");
         keep(root, "elect", "--client-configuration", "--c");
         keep(root, "elect", "--layout", "--l");
         keep(root, "elect", "--missed-runs", "--m");
@@ -18,6 +20,7 @@ final class ReleasedAbbreviations {
         keep(root, "explain", "--version", "--v");
         keep(root, "history", "--clients-from", "--c", "--cl", "--cli", "--clie", "--clien", "--client");
         keep(root, "history", "--auth", "--a");
+        keep(root, "init", "--help", "--h", "--he");
         keep(root, "restore", "--client-configuration", "--c");
         keep(root, "restore", "--delete-extra", "--de", "--del", "--dele", "--delet", "--delete");
         keep(root, "restore", "--epoch", "--e");

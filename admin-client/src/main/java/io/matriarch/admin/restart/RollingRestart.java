@@ -61,7 +61,8 @@ public final class RollingRestart {
         return true;
     }
 
-    private boolean restart(long sid) throws IOException, InterruptedException {
+    /** Restarts one server when that is safe. Returns false if it was not restarted, or has not rejoined. */
+    public boolean restart(long sid) throws IOException, InterruptedException {
         EnsembleReport before = operations.query();
         if (before.server(sid) != null && !isSafe(before, sid)) {
             steps.accept("waiting until server " + sid + " is safe to stop: "

@@ -7,12 +7,14 @@ import io.matriarch.admin.member.OperationException;
 import io.matriarch.admin.member.StepRunner;
 import io.matriarch.cli.provision.directory.App;
 import io.matriarch.cli.provision.directory.App.Share;
+import io.matriarch.cli.provision.directory.EnsembleDirectory;
 import io.matriarch.cli.terminal.Table;
 import io.matriarch.core.isolation.IsolationRule;
 import io.matriarch.core.isolation.IsolationRule.Grant;
 import io.matriarch.wire.Permission;
 import io.matriarch.wire.text.Sizes;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -46,6 +48,11 @@ final class AppListCommand extends DirectoryCommand.Only {
 
     private final Map<String, Shares.@Nullable Usage> usages = new HashMap<>();
     private final SortedSet<String> otherNames = new TreeSet<>();
+
+    @Override
+    EnsembleDirectory open(Path root) throws IOException {
+        return EnsembleDirectory.openToRead(root);
+    }
 
     @Override
     void execute(ManagedEnsemble ensemble, StepRunner runner)

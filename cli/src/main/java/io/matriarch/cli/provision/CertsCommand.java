@@ -76,6 +76,11 @@ public final class CertsCommand extends ProvisionCommand.Group {
         private boolean isJson;
 
         @Override
+        EnsembleDirectory open(Path root) throws IOException {
+            return EnsembleDirectory.openToRead(root);
+        }
+
+        @Override
         void execute(ManagedEnsemble ensemble, StepRunner runner)
                 throws OperationException, IOException, InterruptedException {
 

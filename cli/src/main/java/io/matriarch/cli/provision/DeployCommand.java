@@ -2,50 +2,190 @@ package io.matriarch.cli.provision;
 
 import io.matriarch.admin.member.OperationException;
 import io.matriarch.admin.member.StepRunner;
+import io.matriarch.cli.option.TimeSpan;
+import io.matriarch.cli.provision.directory.EnsembleDirectory;
+import io.matriarch.cli.provision.directory.PrivateFiles;
+import io.matriarch.cli.terminal.AnsiStyle;
 import io.matriarch.wire.text.ShellWords;
+import java.io.Console;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
-/** {@code matriarch deploy}: installs and starts the servers. */
+/** {@code matriarch deploy}: makes the hosts match {@code ensemble.json}. */
 @Command(
         name = "deploy",
         mixinStandardHelpOptions = true,
+        sortOptions = false,
         description = {
-            "Install and start the servers that init has described.%n",
-            "The command copies each host's directory over ssh, and runs its setup script. It then waits"
-                    + " until all servers are serving, and protects the root znode and the applications."
-                    + " Repeat it after an interruption or a restore, or"
-                    + " to set up a member whose host or disk was wiped. It never restarts or upgrades a server, and"
-                    + " refuses a host with another server's data.%n",
+            "Make the hosts match the ensemble's description.%n",
+            "The command compares each host's settings, JVM options, certificates and version with the directory, and"
+                    + " prints its plan. It installs and starts what is missing. After a confirmation, it restarts the servers"
+                    + " that differ, one at a time. A server that does not return gets its former state back. Hand edits on a"
+                    + " host are shown and kept. Repeat the command after an interruption.%n",
             ProvisionCommand.EXIT_CODES
         },
         footerHeading = "%nExamples:%n",
         footer = {
             "  matriarch deploy",
-            "  matriarch deploy --ssh 'ssh -l ops' --package matriarch.deb",
+            "  matriarch deploy --dry-run --json",
+            "  matriarch deploy --ssh 'ssh -l ops' --package matriarch.deb --yes",
+            "  matriarch deploy --from-backup /backup/zk",
             "%ndeploy --package FILE.deb installs the Debian package and Java. It replaces the package's"
-                    + " standalone server, unless that has znodes. A host that has Matriarch already keeps its"
-                    + " version.",
+                    + " standalone server, unless that has znodes. A host with an older version is upgraded.",
             "%nWithout ssh, copy ensemble/hosts/HOST to each host in your own way, and run ./setup in it."
                     + " Then run matriarch deploy --ssh none, which waits for the servers and protects the root. Later"
-                    + " commands then say what to copy, and wait for it."
+                    + " commands then say what to copy, and wait for it. To apply new settings or software, run ./setup update"
+                    + " on one host at a time."
         })
 public final class DeployCommand extends DirectoryCommand.Only {
+    @Option(names = "--yes", description = "Restart servers without asking.")
+    private boolean isConfirmed;
+
+    @Option(names = "--dry-run", description = "Print the plan, and change nothing.")
+    private boolean isDryRun;
+
+    @Option(names = "--json", description = "Print the plan as one JSON object.")
+    private boolean isJson;
+
+    @Option(
+            names = "--pull",
+            description = "Only update the directory, with the hosts' hand edits and with changes from another copy.")
+    private boolean pulls;
+
+    @Option(names = "--overwrite", description = "Discard the hand edits on the hosts.")
+    private boolean overwrites;
+
+    @Option(
+            names = "--from-backup",
+            paramLabel = "DIR",
+            description = "Start hosts that all have no data from the latest state of this backup.")
+    private @Nullable Path backup;
+
+    @Option(names = "--empty", description = "Found an empty ensemble, although this one has served and lost its data.")
+    private boolean foundsAgain;
+
+    @Option(
+            names = "--restart-wait",
+            paramLabel = "TIME",
+            converter = TimeSpan.class,
+            defaultValue = "2m",
+            description = "The time in which a restarted server must be serving (default: ${DEFAULT-VALUE}).")
+    private long returnMillis;
+
     @Mixin
     private TransportOptions transport = new TransportOptions();
+
+    /** The copy of the directory on which a dry run works. */
+    private @Nullable Path scratch;
+
+    @Override
+    EnsembleDirectory open(Path root) throws IOException {
+        if (pulls && (isDryRun || isJson || overwrites || foundsAgain || backup != null)) {
+            throw new IllegalArgumentException(
+                    "--pull only updates the directory; run deploy with the other options afterward");
+        } else if (foundsAgain && backup != null) {
+            throw new IllegalArgumentException("--empty contradicts --from-backup; omit one of them");
+        } else if (backup != null && !Files.isDirectory(backup)) {
+            throw new IllegalArgumentException(
+                    "--from-backup " + backup + ": expected a backup's directory on this machine");
+        } else if (!isDryRun) {
+            return super.open(root);
+        }
+        Path copy = Files.createTempDirectory("matriarch-plan");
+        scratch = copy;
+        try {
+            return EnsembleDirectory.openCopy(root, copy);
+        } catch (IOException | RuntimeException e) {
+            PrivateFiles.deleteTree(copy);
+            throw e;
+        }
+    }
 
     @Override
     void execute(ManagedEnsemble ensemble, StepRunner runner)
             throws OperationException, IOException, InterruptedException {
+        try {
+            transport.applyTo(ensemble.directory());
+            if (ensemble.hosts().isManual()) {
+                deployManually(ensemble, runner);
+            } else if (pulls) {
+                new DirectoryPull(ensemble, this::print).run();
+            } else {
+                deploy(ensemble, runner);
+            }
+        } finally {
+            if (scratch != null) {
+                PrivateFiles.deleteTree(scratch);
+            }
+        }
+    }
 
-        transport.applyTo(ensemble.directory());
-        ensemble.deploy();
-        Enforcement.of(ensemble, runner).warnIfIgnored(runner);
-        print("The ensemble is serving at "
+    private void deployManually(ManagedEnsemble ensemble, StepRunner runner)
+            throws OperationException, IOException, InterruptedException {
+        if (pulls || isDryRun || isJson || overwrites || foundsAgain || backup != null) {
+            throw new IllegalArgumentException(
+                    "that option needs access to the hosts; name a login command with --ssh");
+        } else if (!ensemble.inventory().founded()) {
+            report("Founding a new, EMPTY ensemble.");
+        }
+        ensemble.deployManually();
+        finish(ensemble, runner, false);
+    }
+
+    private void deploy(ManagedEnsemble ensemble, StepRunner runner)
+            throws OperationException, IOException, InterruptedException {
+        Deployment deployment = new Deployment(
+                ensemble, runner, new Deployment.Options(isDryRun, overwrites, foundsAgain, backup, returnMillis));
+        DeployPlan plan = deployment.plan();
+        if (isJson) {
+            print(plan.toJson()
+                    .put("applied", !isDryRun)
+                    .put("restartsConfirmed", isConfirmed && !isDryRun)
+                    .toString());
+        }
+        plan.lines().forEach(isDryRun && !isJson ? this::print : this::report);
+        if (!plan.updates().isEmpty() && !ensemble.survivesARestart()) {
+            report("Warning: with fewer than three voters, each restart interrupts the service.");
+        }
+        if (isDryRun) {
+            ensemble.requireNone(plan.unreachable());
+            return;
+        }
+        boolean mayRestart = isConfirmed || (!plan.updates().isEmpty() && confirm());
+        deployment.apply(plan, mayRestart);
+        finish(ensemble, runner, plan.start() == DeployPlan.Start.EMPTY);
+        if (!mayRestart && !plan.updates().isEmpty()) {
+            report("Not applied: the changes that need a restart of "
+                    + ManagedEnsemble.hostsOf(
+                            plan.updates().stream().map(HostPlan::server).toList())
+                    + ". Repeat the command with --yes.");
+        }
+    }
+
+    private boolean confirm() {
+        Console console = System.console();
+        String answer = console == null || isJson || !AnsiStyle.isTerminal()
+                ? null
+                : console.readLine("Restart these servers, one at a time? [y/N] ");
+        return answer != null && answer.strip().matches("(?i)y(es)?");
+    }
+
+    private void finish(ManagedEnsemble ensemble, StepRunner runner, boolean hasFounded) throws InterruptedException {
+        Consumer<String> output = isJson ? this::report : this::print;
+        output.accept("The ensemble is serving at "
                 + ensemble.inventory().addresses().stream().map(String::valueOf).collect(Collectors.joining(",")));
-        print("Check it with: matriarch ensemble status --context "
+        output.accept("Check it with: matriarch ensemble status --context "
                 + ShellWords.quoted(ensemble.directory().admin()));
+        Enforcement.of(ensemble, runner).warnIfIgnored(runner);
+        if (hasFounded) {
+            report("Now keep an encrypted copy of " + ensemble.directory().root() + ".");
+        }
     }
 }

@@ -50,9 +50,14 @@ abstract class DirectoryCommand extends ProvisionCommand {
                     root
                             + " has no readable ensemble.json: expected a directory that this user created with 'matriarch init'");
         }
-        try (EnsembleDirectory directory = EnsembleDirectory.open(root)) {
+        try (EnsembleDirectory directory = open(root)) {
             execute(new ManagedEnsemble(directory, actingContext(directory), runner), runner);
         }
+    }
+
+    /** A command that only reports overrides this, so that it changes no file. */
+    EnsembleDirectory open(Path root) throws IOException {
+        return EnsembleDirectory.open(root);
     }
 
     void executeWithoutDirectory(StepRunner runner) throws OperationException, IOException, InterruptedException {

@@ -4,20 +4,23 @@ import io.matriarch.admin.member.StepRunner;
 import io.matriarch.cli.option.CallerEnvironment;
 import io.matriarch.cli.provision.directory.EnsembleDirectory;
 import io.matriarch.cli.provision.directory.HostNames;
+import io.matriarch.cli.provision.directory.Inventory;
 import io.matriarch.cli.provision.directory.Inventory.Server;
-import io.matriarch.cli.provision.directory.Inventory.Transport;
 import io.matriarch.wire.text.ShellWords;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.URISyntaxException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Copies a host's directory to that host, and runs its {@code setup} script there. */
@@ -27,17 +30,34 @@ final class HostSetup {
 
     private static final int SSH_FAILED = 255;
 
+    /** A host must get its former state back even if the command has used up its time. */
+    private static final long ROLLBACK_MILLIS = 180_000;
+
     /** Has no single quote, so that every login shell parses it alike. */
     private static final String UNPACK =
             "d=$(mktemp -d) || exit; trap \"rm -rf \\\"\\$d\\\"\" EXIT; trap exit HUP INT PIPE TERM;"
-                    + " tar -xmof - -C \"$d\" && sh \"$d/setup\" ";
+                    + " cd \"$d\" && tar -xmof - && sh ./setup ";
 
-    /** The arguments of {@code setup}. */
+    /** The arguments of {@code setup}, which describes them. */
     enum Action {
+        INSPECT,
         INSTALL,
         START,
         CERTIFICATES,
+        CHECK,
+        UPDATE,
+        COMMIT,
+        ROLLBACK,
         RETIRE
+    }
+
+    /**
+     * What a host receives in addition to its directory.
+     *
+     * @param directory has further files, or is null
+     */
+    record Extras(@Nullable Path directory, boolean hasSoftware) {
+        static final Extras NONE = new Extras(null, false);
     }
 
     private final EnsembleDirectory directory;
@@ -50,95 +70,105 @@ final class HostSetup {
 
     /** Returns whether the user copies the files. */
     boolean isManual() {
-        return transport().ssh().equals(Transport.NONE);
+        return transport().ssh().equals(Inventory.Transport.NONE);
     }
 
-    private Transport transport() {
+    private Inventory.Transport transport() {
         return directory.inventory().transport();
     }
 
-    /** Returns whether the action has succeeded, or was left to the user. Reports the output of the host. */
+    /** Inspects the hosts in parallel. The result lacks those that cannot be reached, whose errors are reported. */
+    Map<Server, HostState> inspect(List<Server> servers) throws IOException, InterruptedException {
+        Map<Server, FutureTask<Optional<HostState>>> tasks = new LinkedHashMap<>();
+        for (Server server : servers) {
+            FutureTask<Optional<HostState>> task = new FutureTask<>(() -> inspect(server));
+            tasks.put(server, task);
+            start(task);
+        }
+        Map<Server, HostState> states = new LinkedHashMap<>();
+        try {
+            for (Map.Entry<Server, FutureTask<Optional<HostState>>> task : tasks.entrySet()) {
+                task.getValue().get().ifPresent(state -> states.put(task.getKey(), state));
+            }
+        } catch (ExecutionException e) {
+            throw new IOException("cannot inspect the hosts: " + e.getCause(), e);
+        }
+        return states;
+    }
+
+    private Optional<HostState> inspect(Server server) throws IOException, InterruptedException {
+        List<String> lines = new CopyOnWriteArrayList<>();
+        String files = ShellWords.quoted(directory.of(server).toAbsolutePath().resolve("setup"));
+        int exitCode = execute(server.host(), "cp " + files + " \"$work\"", "inspect", runner.leftMillis(), line -> {
+            if (line.startsWith(HostState.PREFIX)) {
+                lines.add(line);
+            } else {
+                report(server.host(), line);
+            }
+        });
+        return Optional.of(HostState.parse(lines))
+                .filter(state -> exitCode == 0 && state.facts().containsKey("end"));
+    }
+
     boolean run(Server server, Action action) throws IOException, InterruptedException {
+        return run(server.host(), directory.of(server), action, Extras.NONE);
+    }
+
+    boolean run(Server server, Action action, Extras extras) throws IOException, InterruptedException {
+        return run(server.host(), directory.of(server), action, extras);
+    }
+
+    /** Returns whether the {@code setup} in {@code files} has succeeded on the host, or was left to the user. Reports its output. */
+    boolean run(String host, Path files, Action action, Extras extras) throws IOException, InterruptedException {
         String word = action.name().toLowerCase(Locale.ROOT);
         if (isManual()) {
             if (action != Action.INSTALL) {
-                report(server, "copy " + directory.of(server) + " to this host, and run ./setup " + word + " in it");
+                report(host, "copy " + files + " to this host, and run ./setup " + word + " in it");
             }
             return true;
         }
-        int exitCode = execute(server, word, "");
-        if (exitCode == NOT_INSTALLED) {
-            String packing = packing();
-            if (packing == null) {
-                report(
-                        server,
-                        "Matriarch is not installed. Name the tarball or the Debian package with --package FILE");
-                return false;
-            }
-            exitCode = execute(server, word, packing);
-        }
-        if (exitCode == SSH_FAILED) {
-            report(
-                    server,
-                    "cannot log in. Use --ssh for another user or key, or --ssh none to copy the files yourself.");
+        Software software = Software.of(transport());
+        String packing = copying(files) + (extras.directory() == null ? "" : copying(extras.directory()));
+        long limitMillis = action == Action.ROLLBACK ? ROLLBACK_MILLIS : runner.leftMillis();
+        int exitCode = extras.hasSoftware()
+                ? NOT_INSTALLED
+                : execute(host, packing, word, limitMillis, line -> report(host, line));
+        if (exitCode == NOT_INSTALLED && software == null) {
+            report(host, "Matriarch is not installed. Name the tarball or the Debian package with --package FILE");
+        } else if (exitCode == NOT_INSTALLED && software != null) {
+            exitCode =
+                    execute(host, packing + software.packing(), word, runner.leftMillis(), line -> report(host, line));
         }
         return exitCode == 0;
     }
 
-    /** Returns a command that puts the software into the directory {@code $work}; null if there is none to send. */
-    private @Nullable String packing() {
-        String software = transport().software();
-        if (software != null && Files.isReadable(Path.of(software))) {
-            return "cp " + ShellWords.quoted(software) + " \"$work\"/matriarch"
-                    + (software.endsWith(".deb") ? ".deb" : ".tar.gz");
-        }
-        Path home = software == null ? ownTarball() : null;
-        if (home == null) {
-            return null;
-        }
-        // Leaves out this machine's configuration, data and class archives.
-        List<String> words = new ArrayList<>(List.of("-C", home.toString()));
-        Stream.of("bin", "lib/matriarch.jar", "libexec", "systemd", "docs", "monitoring", "licenses", "LICENSE")
-                .filter(name -> Files.exists(home.resolve(name)))
-                .forEach(name -> words.add("./" + name));
-        return "tar -czf \"$work\"/matriarch.tar.gz " + ShellWords.line(words);
+    private static String copying(Path files) {
+        return "cp -RL " + ShellWords.quoted(files.toAbsolutePath()) + "/. \"$work\"\n";
     }
 
-    /** Returns the unpacked tarball from which this command runs; null in a clone or the Debian package. */
-    static @Nullable Path ownTarball() {
-        try {
-            Path jar = Path.of(HostSetup.class
-                    .getProtectionDomain()
-                    .getCodeSource()
-                    .getLocation()
-                    .toURI());
-            Path home = jar.resolveSibling("..").normalize();
-            return Files.exists(home.resolve("systemd/matriarch.service")) ? home : null;
-        } catch (URISyntaxException e) {
-            return null;
-        }
-    }
-
-    private int execute(Server server, String action, String packing) throws IOException, InterruptedException {
-        String shell = HostNames.isLoopback(server.host())
-                ? "sh -c"
-                : transport().ssh() + " " + ShellWords.quoted(server.host());
+    /** {@code packing} is a script that fills the directory {@code $work}. */
+    private int execute(String host, String packing, String action, long limitMillis, Consumer<String> output)
+            throws IOException, InterruptedException {
+        String shell = HostNames.isLoopback(host) ? "sh -c" : transport().ssh() + " " + ShellWords.quoted(host);
         String script = "set -e; work=$(mktemp -d); trap 'rm -rf \"$work\"' EXIT; trap exit HUP INT TERM\n" + packing
-                + "\ntar -cf - -C " + ShellWords.quoted(directory.of(server).toAbsolutePath()) + " . -C \"$work\" . | "
-                + shell + " " + ShellWords.quoted("sh -c '" + UNPACK + action + " deployed'");
+                + "\n(cd \"$work\" && tar -cf - ./*) | " + shell + " "
+                + ShellWords.quoted("sh -c '" + UNPACK + action + " deployed'");
         Process process = CallerEnvironment.restore(new ProcessBuilder("sh", "-c", script))
                 .redirectErrorStream(true)
                 .start();
-        Thread relay = new Thread(() -> relay(server, process), "setup-output");
-        relay.setDaemon(true);
-        relay.start();
+        Thread relay = start(() -> relay(process, output));
         try {
-            if (!process.waitFor(runner.leftMillis(), TimeUnit.MILLISECONDS)) {
-                report(server, "the setup did not finish within --wait");
+            if (!process.waitFor(limitMillis, TimeUnit.MILLISECONDS)) {
+                report(host, "the setup did not finish within --wait");
                 return 1;
             }
             // An ssh control master can keep the pipe open.
             relay.join(1_000);
+            if (process.exitValue() == SSH_FAILED) {
+                report(
+                        host,
+                        "cannot log in. Use --ssh for another user or key, or --ssh none to copy the files yourself.");
+            }
             return process.exitValue();
         } finally {
             process.descendants().forEach(ProcessHandle::destroy);
@@ -146,15 +176,22 @@ final class HostSetup {
         }
     }
 
-    private void relay(Server server, Process process) {
-        try (BufferedReader output = process.inputReader()) {
-            output.lines().forEach(line -> report(server, line));
+    private static Thread start(Runnable task) {
+        Thread thread = new Thread(task, "host-setup");
+        thread.setDaemon(true);
+        thread.start();
+        return thread;
+    }
+
+    private static void relay(Process process, Consumer<String> output) {
+        try (BufferedReader lines = process.inputReader()) {
+            lines.lines().forEach(output);
         } catch (IOException | UncheckedIOException e) {
             // The process was stopped, which its caller reports.
         }
     }
 
-    private void report(Server server, String line) {
-        runner.report(server.host() + ": " + line);
+    private void report(String host, String line) {
+        runner.report(host + ": " + line);
     }
 }

@@ -9,6 +9,7 @@ import io.matriarch.wire.text.ShellWords;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -102,6 +103,12 @@ public final class InitCommand extends ProvisionCommand {
     private List<String> settings = List.of();
 
     @Option(
+            names = "--heap",
+            paramLabel = "SIZE",
+            description = "The heap of each server, such as 2g (default: 1000m).")
+    private @Nullable String heap;
+
+    @Option(
             names = "--valid-for",
             paramLabel = "TIME",
             converter = TimeSpan.class,
@@ -128,7 +135,12 @@ public final class InitCommand extends ProvisionCommand {
                 dataDir,
                 altNames.stream().map(HostNames::parse).toList(),
                 settings,
-                validMillis);
+                Map.of(),
+                heap,
+                List.of(),
+                validMillis,
+                false,
+                null);
         EnsembleDirectory.create(root, Inventory.of(blueprint.withIsolation(), names))
                 .forEach(warning -> report("Warning: " + warning));
         if (names.size() < 3) {
@@ -140,12 +152,13 @@ public final class InitCommand extends ProvisionCommand {
 
     private void printSummary(Blueprint blueprint, int count) {
         print("Created " + root + " for " + count + (count == 1 ? " server" : " servers")
-                + (isPlaintext ? " without TLS" : " with mutual TLS") + ". Keep it private, and keep a copy.\n");
-        print("  hosts/HOST  the files for each host, with a setup script");
-        print("  admin       the administrator's context");
-        print("  backup      the context for matriarch backup");
+                + (isPlaintext ? " without TLS" : " with mutual TLS") + ". Keep it private.\n");
+        print("  ensemble.json  the description, which deploy applies to the hosts");
+        print("  hosts/HOST     the files for each host, with a setup script");
+        print("  admin          the administrator's context");
+        print("  backup         the context for matriarch backup");
         if (!isPlaintext) {
-            print("  authority   the CA keys, which never go to a host");
+            print("  authority      the CA keys, which never go to a host");
         }
         print("\nOpen these TCP ports on each host"
                 + (isPlaintext ? ", to nobody else, because they expose all data" : "") + ":\n");
@@ -156,12 +169,13 @@ public final class InitCommand extends ProvisionCommand {
     }
 
     private void printSteps(boolean isLocal) {
-        boolean hasSoftware = HostSetup.ownTarball() != null;
+        boolean hasSoftware = Software.ownTarball() != null;
         print("\nNext steps, for an application named billing:\n");
         print("  " + command("deploy", root) + (hasSoftware ? "" : " --package FILE"));
         print("  matriarch context use " + ShellWords.quoted(root.resolve("admin")));
         print("  " + command("app add billing", root));
         print("  " + AppCommand.electExample(root.resolve("apps/billing"), "/billing"));
+        print("\nWhen deploy has finished, keep an encrypted copy of " + root + ".");
         if (!hasSoftware) {
             print("\nFILE is Matriarch's tarball" + (isLocal || prefix != null ? "." : " or Debian package."));
         }

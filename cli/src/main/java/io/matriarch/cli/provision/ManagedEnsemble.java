@@ -33,6 +33,9 @@ import org.jspecify.annotations.Nullable;
 final class ManagedEnsemble {
     static final int TIMEOUT_MILLIS = 5_000;
 
+    /** A restart that has begun is watched to its end, even after --wait. */
+    private static final int MIN_TIMEOUT_MILLIS = 2_000;
+
     private final EnsembleDirectory directory;
     private final Path adminContext;
     private final StepRunner runner;
@@ -61,7 +64,7 @@ final class ManagedEnsemble {
     Network network() {
         return new Network(
                 null,
-                (int) Math.max(1, Math.min(TIMEOUT_MILLIS, runner.leftMillis())),
+                (int) Math.max(MIN_TIMEOUT_MILLIS, Math.min(TIMEOUT_MILLIS, runner.leftMillis())),
                 Context.read(adminContext).access());
     }
 
@@ -71,12 +74,39 @@ final class ManagedEnsemble {
         return EnsembleReport.of(network(), addresses);
     }
 
-    /** Learns the membership if the ensemble is serving. Otherwise the stored one stays, as when all certificates have expired. */
+    static boolean isServing(EnsembleReport report, Server server) {
+        ServerReport own = report.server(server.id());
+        return own != null && own.isServing();
+    }
+
+    /** Whether the ensemble has a quorum without one voter. */
+    boolean survivesARestart() {
+        return inventory().members().stream()
+                        .filter(server -> server.role() == Inventory.Role.VOTER)
+                        .count()
+                > 2;
+    }
+
     void refresh() throws OperationException, IOException, InterruptedException {
-        runner.report("Contacting "
-                + inventory().members().stream().map(Server::host).collect(Collectors.joining(", ")) + ".");
-        EnsembleReport report = query();
-        if (report.leader() != null) {
+        refresh(false);
+    }
+
+    /**
+     * Refuses a directory that is behind the hosts, and learns the membership if the ensemble is serving. Otherwise the stored one stays,
+     * as when all certificates have expired. Returns the state of each member whose host responds.
+     *
+     * @param onlyReads whether the isolation policy must stay as it is
+     */
+    Map<Server, HostState> refresh(boolean onlyReads) throws OperationException, IOException, InterruptedException {
+        List<Server> listed = inventory().members();
+        runner.report("Contacting " + hostsOf(listed) + ".");
+        Map<Server, HostState> states = inspect(listed);
+        if (query().leader() == null) {
+            return states;
+        } else if (onlyReads) {
+            directory.save(inventory()
+                    .with(new MemberChange(runner, network(), inventory().addresses()).current()));
+        } else {
             try {
                 administer(PolicyUpdate.Change.NONE);
             } catch (PolicyUpdate.RejectedException e) {
@@ -84,6 +114,38 @@ final class ManagedEnsemble {
                 runner.report("Warning: " + e.getMessage());
             }
         }
+        if (listed.equals(inventory().members())) {
+            return states;
+        }
+        runner.report("The ensemble's members are " + hostsOf(inventory().members())
+                + ", and ensemble.json follows them. To change them, use 'matriarch member'.");
+        return inspect(inventory().members());
+    }
+
+    private Map<Server, HostState> inspect(List<Server> servers)
+            throws OperationException, IOException, InterruptedException {
+        Map<Server, HostState> states = hosts.isManual() ? Map.of() : hosts.inspect(servers);
+        List<Server> ahead = hostsAhead(states);
+        if (!ahead.isEmpty()) {
+            throw new OperationException(
+                    "this directory is behind: another copy of it has changed " + hostsOf(ahead)
+                            + ". No host was changed. Use that copy, or bring this one up to date with 'matriarch deploy --pull'.");
+        }
+        return states;
+    }
+
+    List<Server> hostsAhead(Map<Server, HostState> states) throws IOException {
+        List<Server> ahead = new ArrayList<>();
+        for (Map.Entry<Server, HostState> host : states.entrySet()) {
+            if (host.getValue().isAheadOf(directory, host.getKey())) {
+                ahead.add(host.getKey());
+            }
+        }
+        return ahead;
+    }
+
+    static String hostsOf(List<Server> servers) {
+        return servers.stream().map(Server::host).collect(Collectors.joining(", "));
     }
 
     /** Waits for a leader, learns the membership, and runs a {@link PolicyUpdate} with {@code change} as the administrator. */
@@ -126,14 +188,16 @@ final class ManagedEnsemble {
         }
     }
 
-    /** Installs and starts every member, and waits until all serve. */
-    void deploy() throws OperationException, IOException, InterruptedException {
+    /** Asks the user to set up every member, and waits until all serve. */
+    void deployManually() throws OperationException, IOException, InterruptedException {
         refresh();
-        if (!inventory().founded()) {
-            // No server of a new ensemble starts unless every host is ready.
-            onEveryMember(HostSetup.Action.INSTALL);
-        }
         onEveryMember(HostSetup.Action.START);
+        awaitServing();
+        administer(PolicyUpdate.Change.NONE);
+        awaitCertificates();
+    }
+
+    void awaitServing() throws OperationException, InterruptedException {
         Blueprint ports = inventory().blueprint();
         runner.await("the servers", () -> {
             EnsembleReport report = query();
@@ -146,10 +210,6 @@ final class ManagedEnsemble {
                             + ", and the servers need each other's ports " + ports.quorumPort() + " and "
                             + ports.electionPort() + ")";
         });
-        administer(PolicyUpdate.Change.NONE);
-        if (ports.tls()) {
-            awaitCertificates();
-        }
     }
 
     /** Copies the certificates to every member, and waits until all use them. */
@@ -160,8 +220,10 @@ final class ManagedEnsemble {
         }
     }
 
-    private void awaitCertificates() throws OperationException, InterruptedException {
-        runner.await("the servers to load their certificates", this::whyOutdated);
+    void awaitCertificates() throws OperationException, InterruptedException {
+        if (inventory().blueprint().tls()) {
+            runner.await("the servers to load their certificates", this::whyOutdated);
+        }
     }
 
     private @Nullable String whyOutdated() {
@@ -175,14 +237,22 @@ final class ManagedEnsemble {
 
     /** A host that fails does not keep the others from their files. */
     private void onEveryMember(HostSetup.Action action) throws OperationException, IOException, InterruptedException {
-        List<String> failed = new ArrayList<>();
+        List<Server> failed = new ArrayList<>();
         for (Server server : inventory().members()) {
             if (!hosts.run(server, action)) {
-                failed.add(server.host());
+                failed.add(server);
             }
         }
+        requireNone(failed);
+    }
+
+    void require(Server server, HostSetup.Action action) throws OperationException, IOException, InterruptedException {
+        requireNone(hosts.run(server, action) ? List.of() : List.of(server));
+    }
+
+    void requireNone(List<Server> failed) throws OperationException {
         if (!failed.isEmpty()) {
-            throw new OperationException("the setup failed on " + String.join(", ", failed)
+            throw new OperationException("the setup failed on " + hostsOf(failed)
                     + ". Correct the cause, and run the command again."
                     + (inventory().founded() ? " If a host is lost, use 'matriarch member replace'." : ""));
         }

@@ -1,20 +1,25 @@
 package io.matriarch.cli.provision.directory;
 
 import io.matriarch.admin.connection.Address;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The choices of {@code init}, which also apply to every server that is added later.
+ * The part of {@code ensemble.json} that the user edits, and that {@code deploy} applies to every host.
  *
  * @param id distinguishes this ensemble's hosts and authorities from those of another
  * @param prefix the directory for all files on a host, in which {@code {host}} is replaced; null for the system's directories
  * @param dataDir replaces the default data directory
  * @param altNames further names in each server's certificate
  * @param settings further lines of zoo.cfg
+ * @param hostSettings lines for single hosts, which override {@code settings}
+ * @param heap the servers' heap, such as 2g; null for the default
+ * @param companyCa whether the user provides all certificates
  */
 public record Blueprint(
         String id,
@@ -27,7 +32,12 @@ public record Blueprint(
         @Nullable String dataDir,
         List<String> altNames,
         List<String> settings,
-        long validMillis) {
+        Map<String, List<String>> hostSettings,
+        @Nullable String heap,
+        List<String> jvmOptions,
+        long validMillis,
+        boolean companyCa,
+        @Nullable BackupHost backup) {
     static final String ISOLATION = "matriarch.isolation";
     static final String SECRET_FILE = "matriarch.session.secretFile";
 
@@ -41,14 +51,26 @@ public record Blueprint(
         }
         requireAbsolute("--prefix", prefix);
         requireAbsolute("--data-dir", dataDir);
-        for (String setting : settings) {
+        altNames = altNames.stream().map(HostNames::parse).toList();
+        if (heap != null && !heap.matches("[1-9]\\d{0,8}[mMgG]?")) {
+            throw new IllegalArgumentException("the heap '" + heap + "' is not a size such as 2g or 1500m");
+        }
+        for (String option : jvmOptions) {
+            if (!option.matches("-[\\p{Graph}&&[^\"'`$\\\\]]+")) {
+                throw new IllegalArgumentException("the JVM option '" + option
+                        + "' must be one word that starts with -, without quotes, $ or a backslash");
+            }
+        }
+        for (String setting : Stream.concat(
+                        settings.stream(), hostSettings.values().stream().flatMap(List::stream))
+                .toList()) {
             if (!setting.matches("[\\w.-]+=\\P{Cntrl}*")) {
-                throw new IllegalArgumentException("--set '" + setting + "' must have the form KEY=VALUE");
+                throw new IllegalArgumentException("the setting '" + setting + "' must have the form KEY=VALUE");
             } else if ((!tls && setting.startsWith("clientPort="))
                     || setting.matches(
                             "((server|group|weight)\\.\\d+|dynamicConfigFile|dataDir|secureClientPort|admin\\.serverPort)=.*")) {
                 throw new IllegalArgumentException(
-                        "--set '" + setting + "': init derives this key from its hosts and options");
+                        "the setting '" + setting + "' is derived from the hosts, ports and directories; remove it");
             }
         }
         if (validMillis < TimeUnit.HOURS.toMillis(1)) {
@@ -69,8 +91,38 @@ public record Blueprint(
                         isolationSettings().stream().filter(line -> valueOf(line.split("=", 2)[0]) == null),
                         settings.stream())
                 .toList();
+        return with(all, hostSettings, heap, jvmOptions);
+    }
+
+    /** Returns a copy with other settings and JVM options. */
+    public Blueprint with(
+            List<String> common, Map<String, List<String>> byHost, @Nullable String size, List<String> options) {
         return new Blueprint(
-                id, tls, clientPort, quorumPort, electionPort, adminPort, prefix, dataDir, altNames, all, validMillis);
+                id,
+                tls,
+                clientPort,
+                quorumPort,
+                electionPort,
+                adminPort,
+                prefix,
+                dataDir,
+                altNames,
+                common,
+                byHost,
+                size,
+                options,
+                validMillis,
+                companyCa,
+                backup);
+    }
+
+    /** Returns the user's settings for one host, by key. */
+    Map<String, String> settingsOn(String host) {
+        Map<String, String> values = new LinkedHashMap<>();
+        Stream.concat(settings.stream(), hostSettings.getOrDefault(host, List.of()).stream())
+                .map(setting -> setting.split("=", 2))
+                .forEach(parts -> values.put(parts[0], parts[1].replace("{host}", host)));
+        return values;
     }
 
     List<String> isolationSettings() {

@@ -1,16 +1,12 @@
 package io.matriarch.cli.provision.directory;
 
-import com.fasterxml.jackson.core.JacksonException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.cli.provision.directory.Inventory.Role;
 import io.matriarch.cli.provision.directory.Inventory.Server;
 import io.matriarch.storage.RealFileSystem;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -18,27 +14,41 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.zookeeper.data.Id;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An open and locked ensemble directory. A change stores the {@link Inventory} first, and then derives the other files from it. Opening
  * the directory derives them too, which completes an interrupted change.
  */
 public final class EnsembleDirectory implements Closeable {
-    private static final String INVENTORY = "ensemble.json";
+    private static final Set<String> OWN_FILES = Set.of(
+            InventoryFile.NAME,
+            Revisions.NAME,
+            HostFiles.SECRETS,
+            "authority",
+            "hosts",
+            "apps",
+            ClientFiles.ADMIN,
+            ClientFiles.BACKUP);
 
     private final Path root;
-    private final FileChannel lock;
+
+    /** Null if the directory is only read. */
+    private final @Nullable FileChannel lock;
+
     private Inventory inventory;
 
-    private EnsembleDirectory(Path root, FileChannel lock, Inventory inventory) {
+    private EnsembleDirectory(Path root, @Nullable FileChannel lock, Inventory inventory) {
         this.root = root;
         this.lock = lock;
         this.inventory = inventory;
     }
 
     public static boolean existsAt(Path root) {
-        return Files.exists(root.resolve(INVENTORY));
+        return Files.exists(root.resolve(InventoryFile.NAME));
     }
 
     /** Creates the whole directory or nothing. {@code root} must not exist. Returns warnings about the settings. */
@@ -75,8 +85,8 @@ public final class EnsembleDirectory implements Closeable {
     public static EnsembleDirectory open(Path root) throws IOException {
         FileChannel lock = lock(root);
         try {
-            EnsembleDirectory directory = new EnsembleDirectory(root, lock, read(root.resolve(INVENTORY)));
-            directory.derive();
+            EnsembleDirectory directory = new EnsembleDirectory(root, lock, read(root));
+            directory.save(directory.inventory);
             return directory;
         } catch (IOException | RuntimeException e) {
             lock.close();
@@ -94,46 +104,44 @@ public final class EnsembleDirectory implements Closeable {
         return channel;
     }
 
-    private static Inventory read(Path file) throws IOException {
-        JsonMapper mapper = JsonMapper.builder()
-                .enable(
-                        DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES,
-                        DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-                .build();
-        try {
-            JsonNode tree = mapper.readTree(PrivateFiles.read(file));
-            if (tree.path("format").asInt() == 1) {
-                upgrade((ObjectNode) tree, mapper);
-            } else if (tree.path("format").asInt() != Inventory.FORMAT) {
-                throw new IOException(file + " does not have format 1 or " + Inventory.FORMAT
-                        + ". Restore it, or use the release that wrote it.");
-            }
-            return mapper.treeToValue(tree, Inventory.class);
-        } catch (JacksonException e) {
-            String problem = e.getCause() instanceof IllegalArgumentException invalid
-                    ? invalid.getMessage()
-                    : e.getOriginalMessage();
-            throw new IOException(file + " is invalid: " + problem + ". Correct or restore it.", e);
-        }
+    private static Inventory read(Path root) throws IOException {
+        Path file = root.resolve(InventoryFile.NAME);
+        return InventoryFile.parse(PrivateFiles.read(file), file);
     }
 
-    /** Adds the fields that format 1 lacks. The settings stay as they are. */
-    private static void upgrade(ObjectNode tree, JsonMapper mapper) {
-        tree.put("format", Inventory.FORMAT).put("policyRevision", 0);
-        for (JsonNode each : tree.path("apps")) {
-            if (each instanceof ObjectNode app) {
-                app.put("role", App.Kind.APP.name()).put("revoked", false).putArray("rules");
-                app.set("share", mapper.valueToTree(App.Share.UNLIMITED));
-            }
-        }
+    /** Opens the directory for a command that only reports. Its {@link #save} changes no file. */
+    public static EnsembleDirectory openToRead(Path root) throws IOException {
+        return new EnsembleDirectory(root, null, read(root));
     }
 
+    /** Copies the directory into the empty directory {@code target}, without the data of local servers, and opens the copy. */
+    public static EnsembleDirectory openCopy(Path root, Path target) throws IOException {
+        read(root); // an error must name the original
+        Path source = root.toRealPath();
+        try (Stream<Path> entries = Files.list(source)) {
+            for (Path entry : entries.filter(each -> OWN_FILES.contains(String.valueOf(each.getFileName())))
+                    .toList()) {
+                try (Stream<Path> files = Files.walk(entry, FileVisitOption.FOLLOW_LINKS)) {
+                    for (Path file : files.toList()) {
+                        Files.copy(file, target.resolve(source.relativize(file)));
+                    }
+                }
+            }
+        }
+        return open(target);
+    }
+
+    /** Stores the inventory, and derives the other files. A file that already says the same keeps its layout. */
     public void save(Inventory changed) throws IOException {
-        PrivateFiles.write(
-                root.resolve(INVENTORY),
-                new JsonMapper().writerWithDefaultPrettyPrinter().writeValueAsString(changed) + "\n");
         inventory = changed;
-        derive();
+        if (lock != null) {
+            if (!existsAt(root)
+                    || !changed.equals(read(root))
+                    || !PrivateFiles.read(root.resolve(InventoryFile.NAME)).contains("\"jvmOptions\"")) {
+                PrivateFiles.write(root.resolve(InventoryFile.NAME), InventoryFile.format(changed));
+            }
+            derive();
+        }
     }
 
     private void derive() throws IOException {
@@ -149,8 +157,30 @@ public final class EnsembleDirectory implements Closeable {
         for (Server server : hosted()) {
             clients.writeLocal(of(server));
             HostFiles.copySecrets(root, of(server));
-            new HostFiles(inventory, server).write(of(server), adminIdentity().getId());
         }
+        Revisions revisions = revisions().withState(state());
+        PrivateFiles.write(root.resolve(Revisions.NAME), revisions.text());
+        for (Server server : hosted()) {
+            new HostFiles(inventory, server).write(of(server), adminIdentity().getId(), revisions);
+        }
+    }
+
+    /** Returns everything that a host must not get from an old copy of the directory. */
+    private String state() throws IOException {
+        StringBuilder state = new StringBuilder(InventoryFile.format(inventory.blueprint()))
+                .append(inventory.stage())
+                .append(adminIdentity().getId())
+                .append(PrivateFiles.readIfPresent(root.resolve(HostFiles.SECRETS)));
+        for (Server server : hosted()) {
+            for (String name : HostFiles.CERTIFICATES) {
+                state.append(PrivateFiles.readIfPresent(of(server).resolve(name)));
+            }
+        }
+        return state.toString();
+    }
+
+    public Revisions revisions() throws IOException {
+        return Revisions.parse(PrivateFiles.readIfPresent(root.resolve(Revisions.NAME)));
     }
 
     /** Deletes the files of a removed server. */
@@ -194,6 +224,8 @@ public final class EnsembleDirectory implements Closeable {
 
     @Override
     public void close() throws IOException {
-        lock.close();
+        if (lock != null) {
+            lock.close();
+        }
     }
 }

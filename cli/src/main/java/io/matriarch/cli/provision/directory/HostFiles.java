@@ -14,16 +14,29 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Writes one host's zoo.cfg and myid, and the script that installs them. */
-final class HostFiles {
-    static final String KEY = "server.pem";
-    static final String SECRETS = "session-secrets";
+/** Derives the files of one host from the inventory, including the script that installs them. Edits of these files do not last. */
+public final class HostFiles {
+    public static final String SETTINGS = "zoo.cfg";
+    public static final String JVM_OPTIONS = "jvm.env";
+    public static final String SECRETS = "session-secrets";
+    public static final String KEY = "server.pem";
     static final String CLIENT_TRUST = "client-ca.pem";
+
+    public static final List<String> CERTIFICATES = List.of(ClientFiles.TRUST, CLIENT_TRUST, KEY, ClientFiles.KEY);
+
+    /** The files that a host takes without a restart. */
+    public static final List<String> ONLINE_FILES = Stream.concat(
+                    CERTIFICATES.stream(), Stream.of(ClientFiles.CONTEXT, InventoryFile.NAME, Revisions.NAME))
+            .toList();
+
+    private static final String DERIVED = "# To change this file, edit ensemble.json, and run \"matriarch deploy\".\n";
 
     private final Inventory inventory;
     private final Blueprint blueprint;
@@ -36,8 +49,14 @@ final class HostFiles {
     }
 
     /** {@code superuser} is the administrator's subject or digest. */
-    void write(Path directory, String superuser) throws IOException {
-        PrivateFiles.update(directory.resolve("zoo.cfg"), zooCfg(superuser), "server\\.\\d+");
+    void write(Path directory, String superuser, Revisions revisions) throws IOException {
+        PrivateFiles.write(directory.resolve(SETTINGS), DERIVED + zooCfg(superuser));
+        PrivateFiles.write(directory.resolve(JVM_OPTIONS), DERIVED + jvmOptions());
+        PrivateFiles.write(directory.resolve(Revisions.NAME), revisions.text());
+        // The way to the hosts belongs to the operator's machine.
+        PrivateFiles.write(
+                directory.resolve(InventoryFile.NAME),
+                InventoryFile.format(inventory.with(Inventory.Transport.DEFAULT)));
         PrivateFiles.write(directory.resolve("myid"), server.id() + "\n");
         if (inventory.founded()) {
             Files.deleteIfExists(directory.resolve("initialize"));
@@ -59,6 +78,14 @@ final class HostFiles {
                             .replace("ensemble='' id='' stage='' prefix='' conf='' data=''", variables));
         }
         Files.setPosixFilePermissions(directory.resolve("setup"), PosixFilePermissions.fromString("rwx------"));
+    }
+
+    /** Returns a file that both systemd and a shell can read. */
+    private String jvmOptions() {
+        return (blueprint.heap() == null ? "" : "ZK_SERVER_HEAP=\"" + blueprint.heap() + "\"\n")
+                + (blueprint.jvmOptions().isEmpty()
+                        ? ""
+                        : "SERVER_JVMFLAGS=\"" + String.join(" ", blueprint.jvmOptions()) + "\"\n");
     }
 
     /** Copies the session secrets from {@code root}, if it has any. A file that would keep a server from starting is refused. */
@@ -100,7 +127,8 @@ final class HostFiles {
         PrivateFiles.write(
                 file,
                 PrivateFiles.read(directory.resolve("zoo.cfg"))
-                        .replace("dataDir" + escaped.apply(blueprint.dataDirOn(server.host())), "dataDir" + local)
+                        // The directories are on the host, where deploy checks them.
+                        .replaceAll("(?m)^(data(Log)?Dir)=.*", "$1" + Matcher.quoteReplacement(local))
                         .replace(escaped.apply(blueprint.configDirOn(server.host())), local));
         UnaryOperator<String> renamed =
                 message -> message.replaceAll(Pattern.quote(file.toString()) + "(:\\d+|,? line \\d+)?", "--set");
@@ -127,10 +155,10 @@ final class HostFiles {
                 """ + ports() + "\n"
                 + (blueprint.tls() ? tls(superuser) : property("DigestAuthenticationProvider.superDigest", superuser));
         StringBuilder rest = new StringBuilder("\n");
-        for (String setting : blueprint.settings()) {
-            String[] parts = setting.split("=", 2);
-            text = text.replaceFirst("(?m)^" + Pattern.quote(parts[0]) + "=.*\n", "");
-            rest.append(property(parts[0], parts[1].replace("{host}", server.host())));
+        for (Map.Entry<String, String> setting :
+                blueprint.settingsOn(server.host()).entrySet()) {
+            text = text.replaceFirst("(?m)^" + Pattern.quote(setting.getKey()) + "=.*\n", "");
+            rest.append(property(setting.getKey(), setting.getValue()));
         }
         rest.append("# Change the members with \"matriarch member\". The server moves their lines to another file.\n")
                 .append("reconfigEnabled=true\nstandaloneEnabled=false\n");

@@ -45,6 +45,11 @@ public record Inventory(
                         server.host() + " is listed twice: each server needs its own host or address");
             }
         }
+        for (String host : blueprint.hostSettings().keySet()) {
+            if (servers.stream().noneMatch(server -> server.host().equals(host))) {
+                throw new IllegalArgumentException("hostSettings names '" + host + "', which is not among the servers");
+            }
+        }
         if (hosts.stream().map(HostNames::isLoopback).distinct().count() > 1) {
             throw new IllegalArgumentException(
                     "servers on other hosts cannot reach a loopback address: " + new TreeSet<>(hosts));
@@ -60,6 +65,9 @@ public record Inventory(
     public record Transport(String ssh, @Nullable String software) {
         /** The user copies the files. */
         public static final String NONE = "none";
+
+        public static final Transport DEFAULT =
+                new Transport("ssh -o ConnectTimeout=10 -o ServerAliveInterval=10", null);
     }
 
     /** The stages of a rotation. Every server must have loaded the files of one stage before the next starts. */
@@ -92,8 +100,7 @@ public record Inventory(
     public static Inventory of(Blueprint blueprint, List<String> hosts) {
         List<Server> servers = new ArrayList<>();
         hosts.forEach(host -> servers.add(new Server(servers.size() + 1L, host, Role.VOTER)));
-        Transport transport = new Transport("ssh -o ConnectTimeout=10 -o ServerAliveInterval=10", null);
-        return new Inventory(FORMAT, blueprint, transport, false, 1, Rotation.NONE, servers, List.of(), 0);
+        return new Inventory(FORMAT, blueprint, Transport.DEFAULT, false, 1, Rotation.NONE, servers, List.of(), 0);
     }
 
     public List<Server> members() {
@@ -206,6 +213,15 @@ public record Inventory(
                         apps.stream().filter(other -> !other.name().equals(app.name())), Stream.of(app))
                 .toList();
         return new Inventory(format, blueprint, transport, founded, generation, rotation, servers, all, policyRevision);
+    }
+
+    public Inventory with(Blueprint changed) {
+        return new Inventory(format, changed, transport, founded, generation, rotation, servers, apps, policyRevision);
+    }
+
+    public Inventory withFounded(boolean isFounded) {
+        return new Inventory(
+                format, blueprint, transport, isFounded, generation, rotation, servers, apps, policyRevision);
     }
 
     public Inventory with(Transport changed) {

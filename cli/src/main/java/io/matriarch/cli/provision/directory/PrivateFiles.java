@@ -19,9 +19,10 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Writes files that only their owner can read. Each is replaced atomically and durably. */
-final class PrivateFiles {
+public final class PrivateFiles {
     private PrivateFiles() {}
 
     static void createDirectories(Path directory) throws IOException {
@@ -29,7 +30,7 @@ final class PrivateFiles {
                 directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
     }
 
-    static void write(Path file, String text) throws IOException {
+    public static void write(Path file, String text) throws IOException {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         if (Files.exists(file) && Arrays.equals(Files.readAllBytes(file), bytes)) {
             return;
@@ -61,8 +62,13 @@ final class PrivateFiles {
         write(file, String.join("\n", lines) + "\n");
     }
 
-    static String read(Path file) throws IOException {
+    public static String read(Path file) throws IOException {
         return TextFileDecoder.decode(Files.readAllBytes(file), StandardCharsets.UTF_8);
+    }
+
+    /** Returns null if there is no such file. */
+    public static @Nullable String readIfPresent(Path file) throws IOException {
+        return Files.exists(file) ? read(file) : null;
     }
 
     /** Returns a new secret. */
@@ -73,7 +79,7 @@ final class PrivateFiles {
     }
 
     /** Returns one line of a properties file, in ASCII. */
-    static String property(String key, Object value) {
+    public static String property(String key, Object value) {
         StringBuilder line = new StringBuilder(key).append('=');
         value.toString()
                 .chars()
@@ -82,7 +88,7 @@ final class PrivateFiles {
         return line.append('\n').toString();
     }
 
-    static void deleteTree(Path directory) throws IOException {
+    public static void deleteTree(Path directory) throws IOException {
         if (Files.exists(directory)) {
             try (Stream<Path> files = Files.walk(directory)) {
                 for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {

@@ -1,10 +1,13 @@
 #!/bin/sh
-# Makes this host a server of the ensemble. Every action can be repeated, and none deletes data or replaces an installed zoo.cfg.
+# Makes this host a server of the ensemble. Every action can be repeated, and none deletes data.
 #
-#   ./setup [start]       install what is missing, and start the server
+#   ./setup [start]       install what is missing, update the certificates, and start the server
 #   ./setup install       the same, without the start
 #   ./setup certificates  only update the certificates, which the server reloads
+#   ./setup update        check the settings and the software in this directory, and restart the server with them
 #   ./setup retire        stop a removed server for good, and move its data aside
+#
+# "matriarch deploy" also uses inspect, and it takes an update in steps: check, update, and then commit or rollback.
 #
 # If the host has no Matriarch yet, put the tarball or the Debian package into this directory. Exit code 4 means that it is missing.
 set -eu
@@ -26,6 +29,7 @@ fail() {
 if [ -n "$prefix" ]; then
     home=$prefix/matriarch
     logs=$prefix/logs
+    state=$prefix/deploy
 else
     if [ "$(id -u)" != 0 ]; then
         [ -t 0 ] || sudo -n true 2> /dev/null ||
@@ -33,12 +37,23 @@ else
         exec sudo sh "$here/setup" "$@"
     fi
     home=/usr/share/matriarch
-    [ -x "$home/bin/matriarch" ] || home=/opt/matriarch
+    [ -x "$home/bin/matriarch" ] || [ -d "$home.former" ] || home=/opt/matriarch
     logs=/var/log/matriarch
+    # Root restores files from here, so the server's user must not be able to change them.
+    state=/var/lib/matriarch-deploy
 fi
 cd /
 
+# An update continues when the connection is lost, and the next action waits for it.
+trap '' HUP PIPE
+say() { printf '%s\n' "$*" 2> /dev/null || true; }
+if [ -d "$state" ] && command -v flock > /dev/null; then
+    exec 9< "$state"
+    flock -w 300 9 || fail "another setup is still running on this host"
+fi
+
 has_systemd() { [ -z "$prefix" ] && [ -d /run/systemd/system ]; }
+has_package() { [ "$home" = /usr/share/matriarch ]; }
 has_database() { [ -n "$(ls -A "$1/version-2" 2> /dev/null)" ]; }
 log_directory() { sed -n 's/^dataLogDir=//p' "$1" | tail -n 1; }
 
@@ -52,7 +67,46 @@ put() {
 }
 
 zk_server() {
-    as_server env ZOO_LOG_DIR="$logs" setsid -w "$home/bin/zkServer.sh" --config "$conf" "$1" < /dev/null 2>&1
+    as_server env ZOO_LOG_DIR="$logs" setsid -w "$home/bin/zkServer.sh" --config "$conf" "$1" < /dev/null 2>&1 9<&-
+}
+
+is_running() {
+    if has_systemd; then
+        systemctl --quiet is-active matriarch.service
+    else
+        grep -qs QuorumPeerMain "/proc/$(as_server cat "$data/zookeeper_server.pid" 2> /dev/null || echo none)/cmdline"
+    fi
+}
+
+# The files that a server reads at startup. "matriarch deploy" sends their new versions in the directory "next".
+MANAGED='zoo.cfg jvm.env session-secrets'
+MEMBERSHIP='^[[:space:]]*(server\.[0-9]+|group\.[0-9]+|weight\.[0-9]+|dynamicConfigFile|peerType)[[:space:]=:]'
+is_default_file() { [ "$1" = jvm.env ] && has_systemd; }
+path_of() { if is_default_file "$1"; then echo /etc/default/matriarch; else printf '%s\n' "$conf/$(echo "$1" | sed s/jvm/java/)"; fi; }
+show() { if is_default_file "$1"; then cat /etc/default/matriarch; else as_server cat "$(path_of "$1")"; fi; }
+settings_in() { grep -Ev "$MEMBERSHIP|^#|^$" | sort; }
+
+# Once a server has run, its own zoo.cfg holds the membership.
+with_members() {
+    grep -Ev "$MEMBERSHIP" "$1"
+    show zoo.cfg | grep -E "$MEMBERSHIP" || true
+}
+
+# replace NAME SOURCE
+replace() {
+    if is_default_file "$1"; then
+        install -m 0600 "$2" /etc/default/matriarch.new && sync /etc/default/matriarch.new && mv /etc/default/matriarch.new /etc/default/matriarch
+    elif [ "$1" = zoo.cfg ] && [ -f "$conf/zoo.cfg" ]; then
+        printf '%s\n' "$(with_members "$2")" | put "$conf/zoo.cfg"
+    else
+        put "$(path_of "$1")" < "$2"
+    fi
+}
+
+# remember SOURCE NAME
+remember() {
+    [ -d "$state/deployed" ] || (umask 077 && mkdir -p "$state/deployed")
+    cmp -s "$1" "$state/$2" || { install -m 0600 "$1" "$state/$2.new" && sync "$state/$2.new" && mv "$state/$2.new" "$state/$2"; }
 }
 
 stop_server() {
@@ -62,6 +116,8 @@ stop_server() {
         output=$(zk_server stop) || fail "$output"
     fi
 }
+
+pause_server() { if has_systemd; then systemctl stop matriarch.service; else stop_server; fi; }
 
 # Moves the database and the configuration of a stopped server into a new directory in dataDir.
 move_aside() {
@@ -82,7 +138,9 @@ retire() {
     move_aside "$data"
     as_server rm -f "$conf/server.pem" "$conf/client.pem" "$conf/context.properties" "$conf/ca-stage" "$conf/member-id" \
         "$conf/session-secrets" "$conf/session-secrets.replaced"
-    echo "stopped server $installed_id, and moved its data to $data/$aside"
+    as_server rm -f "$conf/session-secrets" "$conf/java.env"
+    rm -rf "$state"
+    say "stopped server $installed_id, and moved its data to $data/$aside"
 }
 
 # The Debian package starts a standalone server.
@@ -105,30 +163,47 @@ require_unused_host() {
     if has_database "$data"; then fail "$data/version-2 has the data of another server. Move it away."; fi
 }
 
+find_package() { for package in "$here"/*.deb "$here"/*.tar.gz ''; do [ ! -f "$package" ] || break; done; }
+
+install_package() {
+    [ -z "$prefix" ] || fail "the Debian package cannot be installed in $prefix; use the tarball"
+    say "installing the Debian package"
+    command -v java > /dev/null || apt-get update -qq
+    output=$(DEBIAN_FRONTEND=noninteractive apt-get install -qq -y --reinstall --allow-downgrades -o DPkg::Lock::Timeout=120 \
+        "$package" 2>&1 9<&-) || fail "$output"
+}
+
+# Unpacks the software to $home.new, where the server's user can run it whatever the umask is.
+unpack() {
+    rm -rf "$home.new"
+    mkdir -p "$home.new"
+    case $package in
+        *.deb) dpkg-deb --fsys-tarfile "$package" | (cd "$home.new" && tar -xof - --strip-components=4 ./usr/share/matriarch) ;;
+        *) (cd "$home.new" && tar -xzof - --strip-components=1) < "$package" ;;
+    esac
+    [ -f "$home.new/lib/matriarch.jar" ] || fail "the package does not contain Matriarch"
+    chmod -R a+rX "$home.new"
+    # The scripts then find this server's configuration, instead of the example.
+    rm -rf "$home.new/conf"
+    ln -s "$conf" "$home.new/conf"
+    # Jars that the operator has added, such as an authentication provider.
+    for jar in "$home"/lib/*.jar; do [ ! -f "$jar" ] || [ -e "$home.new/lib/${jar##*/}" ] || cp -pP "$jar" "$home.new/lib/"; done
+}
+
 install_software() {
     [ ! -x "$home/bin/zkServer.sh" ] || return 0
-    for package in "$here"/*.deb "$here"/*.tar.gz ''; do [ ! -f "$package" ] || break; done
+    find_package
     case $package in
         *.deb)
-            [ -z "$prefix" ] || fail "the Debian package cannot be installed in $prefix; use the tarball"
-            echo "installing the Debian package"
-            command -v java > /dev/null || apt-get update -qq
-            output=$(DEBIAN_FRONTEND=noninteractive apt-get install -qq -y -o DPkg::Lock::Timeout=120 "$package" 2>&1) || fail "$output"
+            install_package
             home=/usr/share/matriarch
             ;;
         *.tar.gz)
             command -v "${JAVA_HOME:+$JAVA_HOME/bin/}java" > /dev/null || fail "this host has no Java. Install Java 17 or later."
             [ ! -e "$home" ] || fail "$home exists, but is not an unpacked tarball. Move it away."
-            echo "installing Matriarch in $home"
-            rm -rf "$home.partial"
-            mkdir -p "$home.partial"
-            tar -xzof "$package" --strip-components=1 -C "$home.partial"
-            [ -f "$home.partial/lib/matriarch.jar" ] || fail "the package is not a tarball of Matriarch"
-            chmod -R a+rX "$home.partial"
-            # The scripts then find this server's configuration, instead of the example.
-            rm -rf "$home.partial/conf"
-            ln -s "$conf" "$home.partial/conf"
-            mv "$home.partial" "$home"
+            say "installing Matriarch in $home"
+            unpack
+            mv "$home.new" "$home"
             ;;
         *)
             [ -n "$is_deployed" ] || echo "Matriarch is not installed in $home. Put its tarball or Debian package into $here." >&2
@@ -151,37 +226,58 @@ integrate_tarball() {
     fi
 }
 
+# An existing directory keeps its mode. It may be a mount point.
 own_directory() {
-    if [ -n "$prefix" ]; then install -d -m 0700 "$1"; else install -d -m 0750 -o matriarch -g matriarch "$1"; fi
+    if [ -d "$1" ]; then
+        [ -n "$prefix" ] || as_server test -w "$1" || chown matriarch: "$1"
+    elif [ -n "$prefix" ]; then
+        install -d -m 0700 "$1"
+    else
+        install -d -m 0750 -o matriarch -g matriarch "$1"
+    fi
+}
+
+require_current_files() {
+    if [ -f "$state/revisions" ]; then
+        grep -qxF "$(tail -n 1 "$state/revisions")" "$here/revisions"
+    else
+        [ ! -f "$conf/ca-stage" ] || [ "$(as_server cat "$conf/ca-stage")" -le "$stage" ]
+    fi || fail "these files are behind this host's. Use the current directory of the ensemble, or run 'matriarch deploy --pull'."
 }
 
 copy_certificates() {
-    if [ -f "$here/server.pem" ]; then
-        [ ! -f "$conf/ca-stage" ] || [ "$(cat "$conf/ca-stage")" -le "$stage" ] ||
-            fail "these files are from before a rotation of the authorities. Use the current directory of the ensemble." \
-                "If that is lost, delete $conf/ca-stage on every host, and give all clients their old files."
-        echo "$stage" | put "$conf/ca-stage"
-    fi
+    remember "$here/revisions" revisions
+    remember "$here/ensemble.json" ensemble.json
+    # The script of release 0.2.0 knows no revisions, but refuses a host with a later stage.
+    [ ! -f "$here/server.pem" ] || grep -qsx 999999 "$conf/ca-stage" || echo 999999 | put "$conf/ca-stage"
     # Trust stores come first, so that the server never loads a certificate without its authority.
     for file in ca.pem client-ca.pem server.pem client.pem context.properties; do
         [ ! -f "$here/$file" ] || cmp -s "$here/$file" "$conf/$file" || put "$conf/$file" < "$here/$file"
     done
 }
 
-# The host remembers the files that it has replaced, so that an old copy of the directory cannot bring back a retired secret.
-copy_secrets() {
-    new=$here/session-secrets
-    old=$conf/session-secrets
-    if [ ! -f "$new" ] || cmp -s "$new" "$old"; then return 0; fi
-    if [ -f "$old" ]; then
-        if grep -qsxF "$(sha256sum < "$new")" "$old.replaced"; then
-            echo "kept $old, which is newer than the directory's. To go back on purpose, add a comment line to the directory's file."
-            return 0
-        fi
-        { cat "$old.replaced" 2> /dev/null || true; sha256sum < "$old"; } | put "$old.replaced"
+# A database from "deploy --from-backup" appears in one rename, and only on a host without data.
+install_database() {
+    if has_data; then
+        cmp -s "$here/restored/id" "$state/restored-id" || fail "$data has other data. Move its version-2 away."
+        return
     fi
-    put "$old" < "$new"
-    [ ! -f "$conf/zoo.cfg" ] || echo "updated $old. The server reads it at its next restart."
+    pause_server
+    remember "$here/restored/id" restored-id
+    as_server rm -rf "$data/incoming" "$data/initialize"
+    as_server mkdir -p "$data/incoming"
+    # shellcheck disable=SC2016
+    (cd "$here/restored" && tar -cf - version-2) | as_server sh -c 'cd "$1" && tar -xof - && sync version-2/*' sh "$data/incoming"
+    [ ! -e "$data/version-2" ] || as_server mv "$data/version-2" "$data/version-2.$(date +%s)"
+    as_server mv "$data/incoming/version-2" "$data/"
+    as_server rmdir "$data/incoming"
+}
+
+has_data() {
+    for file in "$data"/version-2/snapshot.* "$data"/version-2/log.* "$(log_directory "$conf/zoo.cfg" 2> /dev/null)"/version-2/log.*; do
+        [ ! -f "$file" ] || return 0
+    done
+    return 1
 }
 
 install_server() {
@@ -200,43 +296,191 @@ install_server() {
         move_aside /var/lib/matriarch
     fi
     log_dir=$(log_directory "$here/zoo.cfg")
-    [ -n "$prefix" ] || [ "$home" = /usr/share/matriarch ] || integrate_tarball
+    [ -n "$prefix" ] || has_package || integrate_tarball
     if [ ! -f "$conf/zoo.cfg" ] || [ ! -f "$data/myid" ]; then
+        [ ! -f "$conf/zoo.cfg" ] || log_dir=$(log_directory "$conf/zoo.cfg")
         for directory in "$conf" "$data" ${log_dir:+"$log_dir"}; do own_directory "$directory"; done
         has_systemd || own_directory "$logs"
         echo "$ensemble $id" | put "$conf/member-id"
         [ ! -f "$here/initialize" ] || [ -f "$conf/zoo.cfg" ] || put "$data/initialize" < /dev/null
         put "$data/myid" < "$here/myid"
     fi
+    # "matriarch deploy" has seen that no host has data.
+    if [ "$action$is_deployed" = installdeployed ] && [ -f "$here/initialize" ] && [ ! -f "$data/initialize" ] && ! has_data; then
+        pause_server
+        put "$data/initialize" < /dev/null
+    fi
     copy_certificates
-    copy_secrets
-    # Once a server has run, its zoo.cfg holds the membership.
-    if [ ! -f "$conf/zoo.cfg" ] || [ -f "$data/initialize" ]; then
-        put "$conf/zoo.cfg" < "$here/zoo.cfg"
-    else
-        grep -v '^#\|^server\.\|^$' "$here/zoo.cfg" | grep -vxFf "$conf/zoo.cfg" | while IFS='=' read -r key _; do
-            echo "kept $conf/zoo.cfg, in which $key differs. To change it, edit that file and restart the server."
+    if [ ! -f "$conf/zoo.cfg" ]; then
+        [ ! -f "$here/session-secrets" ] || replace session-secrets "$here/session-secrets"
+        add_jvm_options
+        record_deployed
+        replace zoo.cfg "$here/zoo.cfg"
+    elif [ -f "$data/initialize" ] && ! has_data; then
+        # The members can still change before the founding.
+        printf '%s\n' "$(show zoo.cfg | grep -Ev "$MEMBERSHIP"; grep -E "$MEMBERSHIP" "$here/zoo.cfg")" | put "$conf/zoo.cfg"
+    elif [ -z "$is_deployed" ] && [ "$(settings_in < "$here/zoo.cfg")" != "$(show zoo.cfg | settings_in)" ]; then
+        say "kept $conf/zoo.cfg, which has other settings. To apply them, run ./setup update."
+    fi
+    [ ! -d "$here/restored" ] || install_database
+}
+
+# The file may exist before the first installation, with the host's own variables.
+add_jvm_options() {
+    grep -q '^[A-Z]' "$here/jvm.env" || return 0
+    (umask 077 && { show jvm.env 2> /dev/null || true; cat "$here/jvm.env"; } > "$state/jvm.env")
+    replace jvm.env "$state/jvm.env"
+    rm "$state/jvm.env"
+}
+
+record_deployed() { for name in $MANAGED; do [ ! -f "$here/$name" ] || remember "$here/$name" "deployed/$name"; done; }
+
+inspect() {
+    report() { printf '@matriarch %s\n' "$*"; }
+    if [ "$installed_id" = "$id" ] && [ -f "$conf/zoo.cfg" ]; then
+        [ ! -f "$data/myid" ] || [ ! -x "$home/bin/zkServer.sh" ] || report installed
+        ! has_data || report data
+        ! is_running || report running
+        [ ! -d "$state/former" ] || report "update $([ -f "$state/former/applied" ] && echo unconfirmed || echo partial)"
+        for name in $MANAGED ca.pem client-ca.pem server.pem client.pem context.properties; do
+            [ ! -f "$(path_of "$name")" ] || report "file:$name $(show "$name" | base64 | tr -d '\n')"
+        done
+        for name in revisions ensemble.json deployed/zoo.cfg deployed/jvm.env deployed/session-secrets; do
+            [ ! -f "$state/$name" ] || report "file:$name $(base64 < "$state/$name" | tr -d '\n')"
         done
     fi
+    ! has_package || report debian
+    [ ! -x "$home/bin/matriarch" ] || report "version $(with_java "$(show jvm.env 2> /dev/null || true)" "$home/bin/matriarch" version | head -n 1)"
+    report end
+}
+
+variable() { sed -n "s/^[[:space:]]*\(export \)\{0,1\}$1=//p" | tr -d "\"'"; }
+
+# with_java VARIABLES COMMAND...: runs the command with the server's Java, and without a class archive.
+with_java() {
+    java_home=$(printf '%s\n' "$1" | variable JAVA_HOME | tail -n 1)
+    shift
+    env ${java_home:+"JAVA_HOME=$java_home"} MATRIARCH_CLASSES=none "$@" < /dev/null 9<&-
+}
+
+# Without "matriarch deploy", the new state is this directory, and nobody has looked for hand edits yet.
+find_next() {
+    next=$here/next
+    [ -z "$is_deployed" ] || return 0
+    next=$here
+    for name in $MANAGED; do
+        [ -f "$here/$name" ] || continue
+        own=$({ show "$name" 2> /dev/null || true; } | settings_in)
+        [ "$own" = "$(settings_in < "$here/$name")" ] || [ "$own" = "$({ cat "$state/deployed/$name" 2> /dev/null || true; } | settings_in)" ] ||
+            fail "$(path_of "$name") has a hand edit. Add it to ensemble.json, or make the file equal to $here/$name."
+    done
+}
+
+# Runs the new software's "server --check" with the new files, and changes nothing that the running server uses.
+check() {
+    find_next
+    find_package
+    software=$home
+    [ -z "$package" ] || { unpack && software=$home.new; }
+    variables=$(if [ -f "$next/jvm.env" ]; then cat "$next/jvm.env"; else show jvm.env 2> /dev/null || true; fi)
+    heap=$(printf '%s\n' "$variables" | variable ZK_SERVER_HEAP | tail -n 1 | sed 's/^[0-9][0-9]*$/&m/')
+    flags=
+    set -f
+    for word in $(printf '%s\n' "$variables" | variable '\(SERVER_\)\{0,1\}JVMFLAGS'); do
+        # The running server has the ports of agents and of JMX.
+        case $word in -Xmx*) heap=${word#-Xmx} ;; -Dcom.sun.management.*) ;; -D*) flags="$flags $word" ;; esac
+    done
+    set +f
+    suffix=
+    [ ! -f "$next/session-secrets" ] || { suffix=.check && put "$conf/session-secrets.check" < "$next/session-secrets"; }
+    with_members "$next/zoo.cfg" | sed "s#^matriarch.session.secretFile=.*/session-secrets\$#&$suffix#" | put "$conf/check.cfg"
+    class_path=$conf
+    for jar in "$software"/lib/*.jar; do class_path=$class_path:$jar; done
+    runner=
+    [ -n "$prefix" ] || runner='runuser -u matriarch --'
+    status=0
+    # shellcheck disable=SC2086 # a list of words
+    output=$(with_java "$variables" JVMFLAGS="$flags" MATRIARCH_CLASSPATH="$class_path" $runner \
+        "$software/bin/matriarch" server --check --context none --heap "${heap:-1000m}" "$conf/check.cfg" 2>&1) || status=$?
+    as_server rm -f "$conf/check.cfg" "$conf/session-secrets.check"
+    [ "$status:$action" = 0:update ] || rm -rf "$home.new"
+    [ "$status" = 0 ] || fail "$output"
+}
+
+# The directory "former" has everything that a rollback needs, from before the server stops until the commit.
+update() {
+    [ ! -d "$state/former" ] || fail "an earlier update is unfinished. Run 'matriarch deploy', or ./setup rollback."
+    check
+    rm -rf "$state/former.new" "$home.former"
+    mkdir -m 0700 "$state/former.new"
+    for name in $MANAGED; do
+        [ -f "$next/$name" ] || continue
+        if [ -f "$(path_of "$name")" ]; then show "$name" > "$state/former.new/$name"; else : > "$state/former.new/$name.absent"; fi
+    done
+    [ -z "$package" ] || { cp -a "$home" "$home.former" && : > "$state/former.new/software"; }
+    sync -f "$state" "$conf" "$home"
+    mv "$state/former.new" "$state/former"
+    pause_server
+    for name in $MANAGED; do [ ! -f "$next/$name" ] || replace "$name" "$next/$name"; done
+    case $package in
+        *.deb) rm -rf "$home.new" && install_package ;;
+        *.tar.gz) rm -rf "$home" && mv "$home.new" "$home" ;;
+    esac
+    sync -f "$state" "$conf" "$home"
+    : > "$state/former/applied"
+    start_server
+}
+
+commit() {
+    record_deployed
+    if [ -f "$state/former/software" ] && has_systemd && ! has_package; then "$home/bin/matriarch" prepare 9<&- || true; fi
+    rm -rf "$state/former" "$home.former" "$home.new"
+}
+
+# Whether an interrupted update has changed anything.
+has_former_state() {
+    [ ! -f "$state/former/applied" ] && is_running || return 1
+    [ ! -f "$state/former/software" ] || cmp -s "$home/lib/matriarch.jar" "$home.former/lib/matriarch.jar" || return 1
+    for name in $MANAGED; do
+        [ ! -f "$state/former/$name" ] || [ "$(show "$name" | settings_in)" = "$(settings_in < "$state/former/$name")" ] || return 1
+    done
+}
+
+rollback() {
+    [ -d "$state/former" ] || return 0
+    if ! has_former_state; then
+        rm -f "$state/former/applied"
+        if has_systemd || is_running; then pause_server; fi
+        if [ -f "$state/former/software" ]; then rm -rf "$home" && cp -a "$home.former" "$home"; fi
+        for name in $MANAGED; do
+            [ ! -f "$state/former/$name" ] || replace "$name" "$state/former/$name"
+            [ ! -f "$state/former/$name.absent" ] || rm -f "$(path_of "$name")"
+        done
+        sync -f "$state" "$conf" "$home"
+        say "restored the former state of server $id"
+    fi
+    rm -rf "$state/former" "$home.former" "$home.new"
+    start_server
 }
 
 start_server() {
-    if ! has_systemd; then
+    if is_running; then
+        [ "$action" = update ] || say "server $id is running"
+    elif ! has_systemd; then
         if output=$(zk_server start); then
-            echo "started server $id. It does not start at boot. Stop it with: $home/bin/zkServer.sh --config $conf stop"
+            say "started server $id. It does not start at boot. Stop it with: $home/bin/zkServer.sh --config $conf stop"
         else
-            case $output in *'already running'*) echo "server $id is running" ;; *) fail "$output" ;; esac
+            case $output in *'already running'*) say "server $id is running" ;; *) fail "$output" ;; esac
         fi
-    elif systemctl --quiet is-active matriarch.service; then
-        echo "server $id is running"
     else
         systemctl daemon-reload
+        systemctl --quiet reset-failed matriarch.service 2> /dev/null || true
         systemctl --quiet enable --now matriarch.service
         # A server with an invalid configuration or a busy port exits at once.
         process=$(systemctl show -p MainPID --value matriarch.service)
         sleep 2
         [ -d "/proc/$process" ] || fail "the server did not start: $(journalctl -u matriarch.service -n 8 -o cat --no-pager)"
-        echo "started server $id. Its log: journalctl -u matriarch"
+        say "started server $id. Its log: journalctl -u matriarch"
     fi
 }
 
@@ -248,15 +492,28 @@ if [ -f "$conf/member-id" ]; then
 fi
 
 case $action in
+    certificates | check | update | commit | rollback)
+        [ "$installed_id" = "$id" ] || fail "server $id is not installed on this host. Run 'matriarch deploy'."
+        ;;
+esac
+case $action in inspect | rollback | retire) ;; *) [ "$installed_id" != "$id" ] || require_current_files ;; esac
+
+case $action in
+    inspect) inspect ;;
     install) install_server ;;
     start)
         install_server
         start_server
         ;;
-    certificates)
-        [ "$installed_id" = "$id" ] || fail "server $id is not installed on this host. Run 'matriarch deploy'."
+    certificates) copy_certificates ;;
+    check) check ;;
+    update)
         copy_certificates
+        update
+        [ -n "$is_deployed" ] || commit
         ;;
+    commit) commit ;;
+    rollback) rollback ;;
     retire) [ "$installed_id" != "$id" ] || retire ;;
-    *) fail "unknown action '$action': expected start, install, certificates or retire" ;;
+    *) fail "unknown action '$action': expected start, install, certificates, update or retire" ;;
 esac

@@ -1,0 +1,196 @@
+package io.matriarch.cli.provision;
+
+import io.matriarch.admin.discovery.EnsembleReport;
+import io.matriarch.admin.member.OperationException;
+import io.matriarch.admin.member.StepRunner;
+import io.matriarch.cli.provision.directory.EnsembleDirectory;
+import io.matriarch.cli.provision.directory.HostFiles;
+import io.matriarch.cli.provision.directory.Inventory.Server;
+import io.matriarch.cli.provision.directory.InventoryFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** One run of {@code deploy}: inspects the hosts, plans the differences to the directory, and applies them. */
+final class Deployment {
+    private final ManagedEnsemble ensemble;
+    private final EnsembleDirectory directory;
+    private final StepRunner runner;
+    private final Options options;
+    private final HostUpdates updates;
+
+    /**
+     * @param isDryRun whether neither the hosts nor the tree may change
+     * @param overwrites whether hand edits are discarded
+     * @param foundsAgain whether an ensemble that has lost all data may start empty
+     * @param backup the backup from which hosts without data start, or null
+     */
+    record Options(
+            boolean isDryRun,
+            boolean overwrites,
+            boolean foundsAgain,
+            @Nullable Path backup,
+            long returnMillis) {}
+
+    Deployment(ManagedEnsemble ensemble, StepRunner runner, Options options) {
+        this.ensemble = ensemble;
+        this.directory = ensemble.directory();
+        this.runner = runner;
+        this.options = options;
+        this.updates = new HostUpdates(ensemble, runner, options.returnMillis);
+    }
+
+    /** Throws if the directory is behind the hosts, or asks for a change that deploy cannot make. */
+    DeployPlan plan() throws OperationException, IOException, InterruptedException {
+        Map<Server, HostState> states = ensemble.refresh(options.isDryRun);
+        if (!options.isDryRun && updates.finishInterrupted(states)) {
+            states = ensemble.hosts().inspect(List.copyOf(states.keySet()));
+        }
+        List<Server> unreachable = new ArrayList<>(ensemble.inventory().members());
+        unreachable.removeAll(states.keySet());
+        DeployPlan.Start start = start(states, unreachable);
+        // Only a founding server may start without data and without a leader. An old copy of the directory may not know
+        // of the founding.
+        boolean isFounded = start != DeployPlan.Start.EMPTY;
+        directory.save(ensemble.inventory().withFounded(isFounded));
+        List<HostPlan> hosts = new ArrayList<>();
+        for (Map.Entry<Server, HostState> host : states.entrySet()) {
+            hosts.add(new HostPlan(directory, host.getKey(), host.getValue(), options.overwrites));
+        }
+        List<String> refusals = new ArrayList<>(offerSoftware(hosts));
+        EnsembleReport report = ensemble.query();
+        for (HostPlan host : hosts) {
+            refusals.addAll(host.refusals());
+            if (!host.state().files().containsKey(HostFiles.SETTINGS)
+                    && ManagedEnsemble.isServing(report, host.server())) {
+                refusals.add(host.server().host()
+                        + " is serving, but its files are not where ensemble.json says. Check the prefix.");
+            }
+        }
+        if (!refusals.isEmpty()) {
+            throw new OperationException("no host was changed.\n  " + String.join("\n  ", refusals));
+        }
+        return new DeployPlan(directory.revisions().number(), start, hosts, unreachable);
+    }
+
+    private DeployPlan.Start start(Map<Server, HostState> states, List<Server> unreachable) throws OperationException {
+        List<String> withData = states.entrySet().stream()
+                .filter(host -> host.getValue().hasData())
+                .map(host -> host.getKey().host())
+                .toList();
+        if (options.backup != null || options.foundsAgain) {
+            if (!withData.isEmpty() && !(options.backup != null && RestoredDatabase.isUnfinished(directory))) {
+                throw new OperationException(
+                        "the ensemble still has data on " + String.join(", ", withData)
+                                + ". Run deploy without that option, or see 'matriarch help restore' and 'matriarch help recover'.");
+            } else if (!unreachable.isEmpty()) {
+                throw new OperationException(ManagedEnsemble.hostsOf(unreachable)
+                        + " cannot be inspected, and may still have data. Every host must be reachable.");
+            }
+            return options.backup != null ? DeployPlan.Start.BACKUP : DeployPlan.Start.EMPTY;
+        } else if (!withData.isEmpty()) {
+            return DeployPlan.Start.EXISTING;
+        } else if (!ensemble.inventory().founded()) {
+            return DeployPlan.Start.EMPTY;
+        } else if (unreachable.isEmpty()) {
+            throw new OperationException(
+                    "this ensemble has served, but no host has data. Check that the disks are mounted. To start from"
+                            + " a backup, add --from-backup DIR. To found an empty ensemble, add --empty.");
+        }
+        return DeployPlan.Start.EXISTING;
+    }
+
+    /** Plans the upgrades, and returns a refusal if a new host would get older software than the others have. */
+    private List<String> offerSoftware(List<HostPlan> hosts) throws IOException, InterruptedException {
+        Build newest = hosts.stream()
+                .filter(host -> host.state().isInstalled())
+                .map(host -> host.state().build())
+                .filter(Objects::nonNull)
+                .max(Build::compareTo)
+                .orElse(null);
+        Software software =
+                newest == null ? null : Software.of(ensemble.inventory().transport());
+        Build offered = software == null ? null : software.build();
+        if (newest == null || software == null || offered == null) {
+            if (newest != null && ensemble.inventory().transport().software() != null) {
+                runner.report("Warning: versions are not compared, because this machine cannot read or run "
+                        + ensemble.inventory().transport().software()
+                        + ". Name the tarball or Debian package with --package.");
+            }
+            return List.of();
+        }
+        hosts.forEach(host -> host.offer(offered, software.isDebianPackage()));
+        return hosts.stream()
+                .filter(host -> host.state().build() == null
+                        && !offered.version().equals(newest.version())
+                        && offered.compareTo(newest) < 0)
+                .map(host -> host.server().host() + " would get " + offered + ", but other hosts have " + newest
+                        + ". Name that version with --package.")
+                .toList();
+    }
+
+    /** Applies the plan. Without {@code mayRestart}, it installs and starts what is missing, and changes no setting and no version. */
+    void apply(DeployPlan plan, boolean mayRestart) throws OperationException, IOException, InterruptedException {
+        List<HostPlan> updated = mayRestart ? plan.updates() : List.of();
+        String described = description();
+        RestoredDatabase restored =
+                options.backup == null ? null : RestoredDatabase.prepare(directory, options.backup, runner);
+        if (plan.start() != DeployPlan.Start.EXISTING) {
+            // No server of a new ensemble starts unless every host is ready.
+            HostSetup.Extras extras = new HostSetup.Extras(restored == null ? null : restored.files(), false);
+            setUp(plan, plan.hosts(), HostSetup.Action.INSTALL, extras, true);
+        }
+        updates.check(updated);
+        List<HostPlan> stopped =
+                updated.stream().filter(host -> !host.state().isRunning()).toList();
+        setUp(plan, stopped, HostSetup.Action.CERTIFICATES, HostSetup.Extras.NONE, false);
+        List<HostPlan> started = plan.hosts().stream()
+                .filter(host ->
+                        (host.needsSetup() || plan.start() != DeployPlan.Start.EXISTING) && !stopped.contains(host))
+                .toList();
+        setUp(plan, started, HostSetup.Action.START, HostSetup.Extras.NONE, true);
+        EnsembleReport report = ensemble.query();
+        List<HostPlan> idle = updated.stream()
+                .filter(host -> !ManagedEnsemble.isServing(report, host.server()))
+                .toList();
+        updates.applyToIdle(idle);
+        ensemble.awaitServing();
+        updates.applyToServing(
+                updated.stream().filter(host -> !idle.contains(host)).toList());
+        ensemble.administer(PolicyUpdate.Change.NONE);
+        if (restored != null) {
+            restored.finish();
+        }
+        for (HostPlan host : plan.hosts()) {
+            if (!host.needsUpdate() && !host.isRecorded()) {
+                ensemble.require(host.server(), HostSetup.Action.COMMIT);
+            }
+        }
+        if (!description().equals(described)) {
+            setUp(plan, plan.hosts(), HostSetup.Action.CERTIFICATES, HostSetup.Extras.NONE, false);
+        }
+        ensemble.awaitCertificates();
+    }
+
+    /** The hosts keep a copy of ensemble.json, which changes when the ensemble has first served. */
+    private String description() throws IOException {
+        return InventoryFile.format(ensemble.inventory());
+    }
+
+    /** A host that fails does not keep the others from their files. */
+    private void setUp(
+            DeployPlan plan, List<HostPlan> hosts, HostSetup.Action action, HostSetup.Extras extras, boolean needsAll)
+            throws OperationException, IOException, InterruptedException {
+        List<Server> failed = new ArrayList<>(needsAll ? plan.unreachable() : List.of());
+        for (HostPlan host : hosts) {
+            if (!ensemble.hosts().run(host.server(), action, extras)) {
+                failed.add(host.server());
+            }
+        }
+        ensemble.requireNone(failed);
+    }
+}

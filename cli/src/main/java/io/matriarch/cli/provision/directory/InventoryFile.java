@@ -1,0 +1,132 @@
+package io.matriarch.cli.provision.directory;
+
+import com.fasterxml.jackson.core.JacksonException;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Reads and writes the text of {@code ensemble.json}. People edit that file, so every error has a line number. */
+public final class InventoryFile {
+    public static final String NAME = "ensemble.json";
+
+    private static final JsonMapper MAPPER = JsonMapper.builder()
+            .enable(
+                    DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES,
+                    DeserializationFeature.FAIL_ON_TRAILING_TOKENS,
+                    DeserializationFeature.FAIL_ON_READING_DUP_TREE_KEY)
+            .build();
+
+    private static final Pattern QUOTED_VALUE = Pattern.compile("'([^']+)'");
+
+    private InventoryFile() {}
+
+    public static String format(Object inventory) throws IOException {
+        return MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(inventory) + "\n";
+    }
+
+    /** Parses format 1 or 2. {@code source} names the text in errors. */
+    public static Inventory parse(String text, Object source) throws IOException {
+        JsonNode tree;
+        try {
+            tree = MAPPER.readTree(text);
+        } catch (JacksonException e) {
+            throw invalid(source, e.getLocation() == null ? 1 : e.getLocation().getLineNr(), e.getOriginalMessage(), e);
+        }
+        int format = tree.path("format").asInt();
+        if (format != 1 && format != Inventory.FORMAT) {
+            throw new IOException(source + " does not have format 1 or " + Inventory.FORMAT
+                    + ". Restore it, or use the release that wrote it.");
+        }
+        addDefaults((ObjectNode) tree);
+        try {
+            return MAPPER.treeToValue(tree, Inventory.class);
+        } catch (JsonMappingException e) {
+            String problem = problemOf(e);
+            throw invalid(source, lineOf(text, e, problem), problem, e);
+        }
+    }
+
+    /** Adds the fields that format 1 lacks, and those that a user may omit. */
+    private static void addDefaults(ObjectNode tree) {
+        tree.put("format", Inventory.FORMAT);
+        addMissing(tree, Map.of("policyRevision", 0));
+        addMissing(
+                tree.path("blueprint"),
+                Map.of("hostSettings", Map.of(), "jvmOptions", List.of(), "companyCa", false),
+                "heap",
+                "backup");
+        addMissing(tree.path("blueprint").path("backup"), Map.of("metricsPort", 7001), "directory", "retain");
+        for (JsonNode app : tree.path("apps")) {
+            addMissing(
+                    app,
+                    Map.of("role", App.Kind.APP, "revoked", false, "rules", List.of(), "share", App.Share.UNLIMITED));
+        }
+    }
+
+    private static void addMissing(JsonNode node, Map<String, Object> defaults, String... nullable) {
+        if (node instanceof ObjectNode object) {
+            defaults.forEach((name, value) -> object.putIfAbsent(name, MAPPER.valueToTree(value)));
+            Stream.of(nullable).forEach(name -> object.putIfAbsent(name, object.nullNode()));
+        }
+    }
+
+    private static String problemOf(JsonMappingException e) {
+        String field = e.getPath().stream()
+                .map(JsonMappingException.Reference::getFieldName)
+                .filter(Objects::nonNull)
+                .reduce("", (outer, inner) -> inner);
+        if (e.getCause() instanceof IllegalArgumentException invalid) {
+            return String.valueOf(invalid.getMessage());
+        } else if (e.getCause() instanceof NullPointerException) {
+            return "a required value is null";
+        } else if (e instanceof UnrecognizedPropertyException unknown) {
+            return "the field '" + field + "' is unknown; expected one of "
+                    + new TreeSet<>(unknown.getKnownPropertyIds().stream()
+                            .map(String::valueOf)
+                            .toList());
+        }
+        return e.getOriginalMessage().startsWith("Missing")
+                ? "the field '" + field + "' is missing"
+                : "the field '" + field + "' has the wrong type or an unknown value";
+    }
+
+    /** Returns the line of the value that the message quotes, or else of the field or the nearest enclosing one. */
+    private static int lineOf(String text, JsonMappingException e, String problem) throws IOException {
+        String pointer = e.getPath().stream()
+                .map(step -> "/" + (step.getFieldName() == null ? step.getIndex() : step.getFieldName()))
+                .collect(Collectors.joining());
+        Matcher quoted = QUOTED_VALUE.matcher(problem);
+        String value = quoted.find() ? quoted.group(1) : null;
+        int line = 1;
+        int matchedLength = 0;
+        try (JsonParser parser = MAPPER.createParser(text)) {
+            while (parser.nextToken() != null) {
+                String at = parser.getParsingContext().pathAsPointer().toString();
+                if (at.startsWith(pointer) && parser.getText().equals(value)) {
+                    return parser.currentTokenLocation().getLineNr();
+                } else if ((pointer + "/").startsWith(at + "/") && at.length() > matchedLength) {
+                    matchedLength = at.length();
+                    line = parser.currentTokenLocation().getLineNr();
+                }
+            }
+        }
+        return line;
+    }
+
+    private static IOException invalid(Object source, int line, String problem, Exception cause) {
+        return new IOException(source + ", line " + line + ": " + problem + ". Correct or restore the file.", cause);
+    }
+}
