@@ -260,7 +260,7 @@ deploy() {
     build dist/debian
     logged dist/debian/deploy.sh
     logged mvn verify -pl dist -am -Dmatriarch.quick -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false \
-        -Dfailsafe.failIfNoSpecifiedTests=false -Dit.test=EnsembleLifeMatrix,ApplicationsMatrix
+        -Dfailsafe.failIfNoSpecifiedTests=false -Dit.test=EnsembleLifeMatrix,ApplicationsMatrix,DeployMatrix
 }
 
 adoption() {

@@ -9,6 +9,7 @@ import io.matriarch.harness.process.ChildProcess;
 import io.matriarch.harness.process.ProcessResult;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -98,7 +99,7 @@ class ApplicationsMatrix extends LocalDeployment {
         run(
                 "matriarch shell set /zookeeper/isolation \"$(matriarch shell get /zookeeper/isolation; echo 'monitor x509:CN=byhand')\"");
         String policy = run("matriarch shell get /zookeeper/isolation");
-        run("matriarch deploy --dir stale && matriarch certs renew --dir stale");
+        run("matriarch deploy --dir stale");
         assertThat(run("matriarch shell get /zookeeper/isolation"))
                 .isEqualTo(policy)
                 .contains("byhand");
@@ -153,17 +154,15 @@ class ApplicationsMatrix extends LocalDeployment {
         assertThat(refused("matriarch app revoke billing")).contains("nothing was revoked");
         run(as("billing", "create /billing/kept value"));
 
-        String conf = "ensemble/local/127.0.0.1/conf/";
-        run("printf '%064d\\nzookeeper\\n' 1 > first && cp first ensemble/session-secrets");
-        assertThat(run("matriarch deploy 2>&1")).contains("next restart");
-        run("printf '%064d\\n' 1 > ensemble/session-secrets && matriarch deploy");
-        assertThat(run("cp first ensemble/session-secrets && matriarch deploy 2>&1"))
-                .contains("newer than");
-        assertThat(Files.readString(work.resolve(conf + "session-secrets"))).doesNotContain("zookeeper");
-        kill(server(1).orElseThrow());
-        run("printf '%s\\n' matriarch.isolation=true \"matriarch.session.secretFile=$PWD/" + conf
-                + "session-secrets\" >> " + conf + "zoo.cfg");
-        assertThat(run("matriarch deploy 2>&1")).doesNotContain("not enforced");
+        String settings = "\"matriarch.isolation=true\", \"matriarch.session.secretFile=" + work
+                + "/ensemble/local/{host}/conf/session-secrets\"";
+        Path description = work.resolve("ensemble/ensemble.json");
+        Files.writeString(
+                description, Files.readString(description).replace("\"settings\" : [", "\"settings\" : [" + settings));
+        run("printf '%064d\\n' 1 > ensemble/session-secrets");
+        assertThat(refused("matriarch deploy --yes")).contains("sessions would expire");
+        assertThat(run("echo zookeeper >> ensemble/session-secrets && matriarch deploy --yes 2>&1"))
+                .doesNotContain("not enforced");
 
         run("matriarch app add reports && matriarch app grant reports /billing/kept && mkdir old");
         run(

@@ -58,7 +58,7 @@ class EnsembleLifeMatrix extends LocalDeployment {
             run("matriarch certs rotate --finish");
             assertThat(refused("cp ensemble/apps/billing/ca.pem old && matriarch shell --context ./old ls /"))
                     .contains("certificate");
-            assertThat(refused("old-host/setup")).contains("before a rotation");
+            assertThat(refused("old-host/setup")).contains("behind this host");
             assertThat(command("MATRIARCH_CONTEXT=./old matriarch member remove 3")
                             .run(BOUND)
                             .output())

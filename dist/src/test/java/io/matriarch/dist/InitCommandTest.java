@@ -103,7 +103,7 @@ class InitCommandTest {
     }
 
     @Test
-    void settingsAndEdits_surviveAChangeOfMembers() throws IOException {
+    void hostFiles_areDerivedFromTheDescription() throws IOException {
         assertThat(init("a b c --set tickTime=500")).as("%s", output).isZero();
         assertThat(output.toString()).doesNotContain("Warning");
         Files.writeString(root().resolve("hosts/a/zoo.cfg"), "maxClientCnxns=7\n", StandardOpenOption.APPEND);
@@ -114,10 +114,17 @@ class InitCommandTest {
                     .withHost("b"));
         }
         assertThat(files().get("hosts/a/zoo.cfg"))
-                .contains("maxClientCnxns=7", "tickTime=500")
-                .doesNotContain("tickTime=2000", "server.2");
+                .contains("tickTime=500")
+                .doesNotContain("maxClientCnxns", "tickTime=2000", "server.2");
         assertThat(files().get("hosts/b/zoo.cfg")).contains("server.4=b:2888:3888:observer");
         assertThat(files()).doesNotContainKeys("hosts/a/initialize", "hosts/b/initialize");
+    }
+
+    @Test
+    void aLogDirectory_isNotLookedForOnThisMachine() throws IOException {
+        Path file = Files.createFile(parent.resolve("file"));
+
+        assertThat(init("a --set dataLogDir=" + file + "/log")).as("%s", output).isZero();
     }
 
     @ParameterizedTest

@@ -22,6 +22,7 @@ final class Deployment {
     private final StepRunner runner;
     private final Options options;
     private final HostUpdates updates;
+    private final RestoredDatabase database;
 
     /**
      * @param isDryRun whether neither the hosts nor the tree may change
@@ -41,6 +42,7 @@ final class Deployment {
         this.directory = ensemble.directory();
         this.runner = runner;
         this.options = options;
+        this.database = new RestoredDatabase(directory.root().resolve("restoring"));
         this.updates = new HostUpdates(ensemble, runner, options.returnMillis);
     }
 
@@ -83,7 +85,7 @@ final class Deployment {
                 .map(host -> host.getKey().host())
                 .toList();
         if (options.backup != null || options.foundsAgain) {
-            if (!withData.isEmpty() && !(options.backup != null && RestoredDatabase.isUnfinished(directory))) {
+            if (!withData.isEmpty() && !(options.backup != null && database.isPrepared())) {
                 throw new OperationException(
                         "the ensemble still has data on " + String.join(", ", withData)
                                 + ". Run deploy without that option, or see 'matriarch help restore' and 'matriarch help recover'.");
@@ -137,11 +139,13 @@ final class Deployment {
     void apply(DeployPlan plan, boolean mayRestart) throws OperationException, IOException, InterruptedException {
         List<HostPlan> updated = mayRestart ? plan.updates() : List.of();
         String described = description();
-        RestoredDatabase restored =
-                options.backup == null ? null : RestoredDatabase.prepare(directory, options.backup, runner);
         if (plan.start() != DeployPlan.Start.EXISTING) {
             // No server of a new ensemble starts unless every host is ready.
-            HostSetup.Extras extras = new HostSetup.Extras(restored == null ? null : restored.files(), false);
+            ensemble.requireNone(plan.unreachable());
+            boolean hasBegun =
+                    plan.hosts().stream().anyMatch(host -> host.state().hasData());
+            Path restored = options.backup == null ? null : database.prepare(options.backup, hasBegun, runner);
+            HostSetup.Extras extras = new HostSetup.Extras(restored, false);
             setUp(plan, plan.hosts(), HostSetup.Action.INSTALL, extras, true);
         }
         updates.check(updated);
@@ -162,9 +166,7 @@ final class Deployment {
         updates.applyToServing(
                 updated.stream().filter(host -> !idle.contains(host)).toList());
         ensemble.administer(PolicyUpdate.Change.NONE);
-        if (restored != null) {
-            restored.finish();
-        }
+        database.delete();
         for (HostPlan host : plan.hosts()) {
             if (!host.needsUpdate() && !host.isRecorded()) {
                 ensemble.require(host.server(), HostSetup.Action.COMMIT);

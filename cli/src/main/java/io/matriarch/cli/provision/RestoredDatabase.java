@@ -2,7 +2,6 @@ package io.matriarch.cli.provision;
 
 import io.matriarch.admin.member.OperationException;
 import io.matriarch.admin.member.StepRunner;
-import io.matriarch.cli.provision.directory.EnsembleDirectory;
 import io.matriarch.cli.provision.directory.PrivateFiles;
 import io.matriarch.cli.restore.RestoreCommand;
 import java.io.IOException;
@@ -20,23 +19,16 @@ import picocli.CommandLine;
  * @param files the directory whose content the hosts receive
  */
 record RestoredDatabase(Path files) {
-    private static Path locationIn(EnsembleDirectory directory) {
-        return directory.root().resolve("restoring");
-    }
-
     /** Whether an earlier command was interrupted, so that some hosts may have the database already. */
-    static boolean isUnfinished(EnsembleDirectory directory) {
-        return Files.exists(locationIn(directory).resolve("restored/id"));
+    boolean isPrepared() {
+        return Files.exists(files.resolve("restored/id"));
     }
 
-    /** Restores the latest state of {@code backup}. */
-    static RestoredDatabase prepare(EnsembleDirectory directory, Path backup, StepRunner runner)
-            throws OperationException, IOException {
-        Path files = locationIn(directory);
-        if (isUnfinished(directory)) {
-            runner.report(
-                    "Continuing with the database in " + files + ". To read the backup again, delete that directory.");
-            return new RestoredDatabase(files);
+    /** Restores the latest state of {@code backup}, unless the hosts have begun to receive it. Returns {@link #files}. */
+    Path prepare(Path backup, boolean hasBegun, StepRunner runner) throws OperationException, IOException {
+        if (hasBegun) {
+            runner.report("Continuing with the database in " + files + ".");
+            return files;
         }
         PrivateFiles.deleteTree(files);
         PrivateFiles.write(files.resolve("restored/.keep"), "");
@@ -57,10 +49,10 @@ record RestoredDatabase(Path files) {
             throw new OperationException("the backup cannot be restored. No host was changed.");
         }
         PrivateFiles.write(files.resolve("restored/id"), UUID.randomUUID() + "\n");
-        return new RestoredDatabase(files);
+        return files;
     }
 
-    void finish() throws IOException {
+    void delete() throws IOException {
         PrivateFiles.deleteTree(files);
     }
 }

@@ -29,6 +29,7 @@ public final class EnsembleDirectory implements Closeable {
             Revisions.NAME,
             HostFiles.SECRETS,
             "authority",
+            "restoring",
             "hosts",
             "apps",
             ClientFiles.ADMIN,
@@ -131,15 +132,11 @@ public final class EnsembleDirectory implements Closeable {
         return open(target);
     }
 
-    /** Stores the inventory, and derives the other files. A file that already says the same keeps its layout. */
+    /** Stores the inventory, and derives the other files. */
     public void save(Inventory changed) throws IOException {
         inventory = changed;
         if (lock != null) {
-            if (!existsAt(root)
-                    || !changed.equals(read(root))
-                    || !PrivateFiles.read(root.resolve(InventoryFile.NAME)).contains("\"jvmOptions\"")) {
-                PrivateFiles.write(root.resolve(InventoryFile.NAME), InventoryFile.format(changed));
-            }
+            PrivateFiles.write(root.resolve(InventoryFile.NAME), InventoryFile.format(changed));
             derive();
         }
     }

@@ -241,7 +241,7 @@ require_current_files() {
     if [ -f "$state/revisions" ]; then
         grep -qxF "$(tail -n 1 "$state/revisions")" "$here/revisions"
     else
-        [ ! -f "$conf/ca-stage" ] || [ "$(as_server cat "$conf/ca-stage")" -le "$stage" ]
+        [ ! -f "$conf/ca-stage" ] || grep -qx 999999 "$conf/ca-stage" || [ "$(as_server cat "$conf/ca-stage")" -le "$stage" ]
     fi || fail "these files are behind this host's. Use the current directory of the ensemble, or run 'matriarch deploy --pull'."
 }
 
