@@ -28,7 +28,7 @@ class DeployMatrix extends LocalDeployment {
     /** Lists every file except the server's data and logs, with its time of change. */
     private String files() {
         return run(
-                "find ensemble -type f ! -path '*/data/*' ! -path '*/logs/*' ! -path '*/matriarch/lib/*' -printf '%p %C@\\n' | sort");
+                "find ensemble -type f ! -path '*/data/*' ! -path '*/logs/*' ! -path '*/matriarch/*/*' -printf '%p %C@\\n' | sort");
     }
 
     @Test
@@ -54,17 +54,18 @@ class DeployMatrix extends LocalDeployment {
         assertThat(run("matriarch deploy --dir stale --pull && cat stale/ensemble.json"))
                 .contains("300m", "maxClientCnxns=77");
 
-        describe("hostSettings", "{\"127.0.0.1\": [\"snapCount=often\"]}");
+        describe("hostSettings", "{\"127.0.0.1\": [\"tickTime=often\"]}");
         assertThat(refused("matriarch deploy --yes")).contains("often", "No server was restarted");
         assertThat(server(1)).contains(first);
 
         describe("jvmOptions", "[\"-XX:+NoSuchOption\"]");
-        run("sed -i s/often/5000/ ensemble/ensemble.json");
+        run("sed -i s/tickTime=often/snapCount=5000/ ensemble/ensemble.json");
         assertThat(refused("matriarch deploy --yes")).contains("NoSuchOption", "serving with its former state");
         assertThat(Files.readString(work.resolve(HOST + "/conf/zoo.cfg"))).doesNotContain("snapCount=");
 
         describe("jvmOptions", "[]");
-        run("matriarch deploy --yes");
+        run("sed -i 's/\"enforceQuota=true\"/&, \"maxCnxn=5\"/' ensemble/ensemble.json");
+        assertThat(run("matriarch deploy --yes 2>&1")).contains("did you mean maxCnxns");
         assertThat(server(1).orElseThrow().info().arguments().orElseThrow()).contains("-Xmx300m");
         assertThat(Files.readString(work.resolve(HOST + "/conf/zoo.cfg")))
                 .contains("snapCount=5000", "maxClientCnxns=77");
@@ -73,7 +74,7 @@ class DeployMatrix extends LocalDeployment {
     @Test
     void afterTheLossOfAllData_theUserChoosesABackupOrAnEmptyEnsemble() throws Exception {
         followPrintedSteps("127.0.0.1");
-        run("matriarch shell create /billing/kept value && matriarch backup --context ensemble/backup --to copy");
+        run("matriarch shell --context ensemble/apps/billing create /billing/kept value && matriarch backup --context ensemble/backup --to copy");
         assertThat(refused("matriarch deploy --from-backup copy")).contains("still has data");
 
         kill(server(1).orElseThrow());

@@ -77,7 +77,9 @@ public final class HostFiles {
                     new String(script.readAllBytes(), StandardCharsets.UTF_8)
                             .replace("ensemble='' id='' stage='' prefix='' conf='' data=''", variables));
         }
-        Files.setPosixFilePermissions(directory.resolve("setup"), PosixFilePermissions.fromString("rwx------"));
+        if (!Files.isExecutable(directory.resolve("setup"))) {
+            Files.setPosixFilePermissions(directory.resolve("setup"), PosixFilePermissions.fromString("rwx------"));
+        }
     }
 
     /** Returns a file that both systemd and a shell can read. */

@@ -405,6 +405,11 @@ check() {
     as_server rm -f "$conf/check.cfg" "$conf/session-secrets.check"
     [ "$status:$action" = 0:update ] || rm -rf "$home.new"
     [ "$status" = 0 ] || fail "$output"
+    # A server ignores many mistakes, so pass on what the check says about the new lines.
+    [ "$action" = check ] || return 0
+    settings_in < "$next/zoo.cfg" | grep -vxF "$(show zoo.cfg | settings_in)" | while IFS='=' read -r key _; do
+        printf '%s\n' "$output" | grep -F -e "$key" || true
+    done
 }
 
 # The directory "former" has everything that a rollback needs, from before the server stops until the commit.
