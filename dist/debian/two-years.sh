@@ -34,14 +34,14 @@ processes() { on_servers systemctl show -P InvocationID matriarch; }
 backup_process() { on 5 systemctl show -P InvocationID matriarch-backup; }
 have_option() { on_servers "grep -qzx -- $1 /proc/\$(systemctl show -P MainPID matriarch)/cmdline"; }
 # fails_with TEXT COMMAND...
-fails_with() { ! "${@:2}" > refusal 2>&1 && cat refusal && grep -q "$1" refusal; }
+fails_with() { if "${@:2}" 2>&1 | tee refusal; then return 1; fi; grep -q "$1" refusal; }
 has_no_changes() { matriarch deploy --dry-run "$@" | tee /dev/stderr | grep -x 'Nothing to change.'; }
 
 # The client reads its certificates whenever it connects.
 hand_out() { cp ensemble/apps/load/*.pem app/ && touch reconnect && within 60 '[ ! -e reconnect ]'; }
-acknowledged() { wc -l < acks; }
+acknowledged() { grep -c ^w acks || true; }
 list_znodes() { matriarch shell --context ensemble/admin --wait 60s ls /load | tr -d '[] ' | tr , '\n' | sort > znodes; }
-has_writes() { list_znodes && sort "$1" | comm -23 - znodes | { ! grep .; }; }
+has_writes() { list_znodes && grep ^w "$1" | sort | comm -23 - znodes | { ! grep .; }; }
 is_intact() {
     local count
     count=$(acknowledged)
@@ -83,7 +83,7 @@ cp -a ensemble/apps/load app
 sed -i "s#$PWD/ensemble/apps/load/#$PWD/app/#" app/client.properties
 : > acks
 java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp "$work/old/lib/matriarch.jar" "$here/WriteLoad.java" \
-    zk1.example.com:2281,zk2.example.com:2281,zk3.example.com:2281/load app/client.properties reconnect >> acks 2> client.log &
+    zk1.example.com:2281,zk2.example.com:2281,zk3.example.com:2281/load ./app/client.properties reconnect >> acks 2> client.log &
 client=$!
 step "the client writes" true
 

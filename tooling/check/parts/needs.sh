@@ -90,6 +90,12 @@ released_build() {
     bin/matriarch build || [ -f cli/target/launcher/stamp ]
 }
 
+# released_packages COMMIT: the tarball and the Debian package.
+released_packages() {
+    git -C "$checkout" archive "$1" | tar -x || return
+    mvn -B -q package -DskipTests -Dmatriarch.quick -pl dist/debian -am
+}
+
 # need_unpacked PROGRAM PACKAGE...: unpacks the packages instead of installing them, which needs no root and starts no service.
 need_unpacked() {
     if has "$1"; then return; fi

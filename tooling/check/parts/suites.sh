@@ -260,7 +260,21 @@ deploy() {
     build dist/debian
     logged dist/debian/deploy.sh
     logged mvn verify -pl dist -am -Dmatriarch.quick -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false \
-        -Dfailsafe.failIfNoSpecifiedTests=false -Dit.test=EnsembleLifeMatrix,ApplicationsMatrix,DeployMatrix
+        -Dfailsafe.failIfNoSpecifiedTests=false -Dit.test=EnsembleLifeMatrix,ApplicationsMatrix,DeployMatrix,BackupHostMatrix
+}
+
+# two_years COMMIT: starts with the release of that commit, once as a tarball and once as a Debian package.
+two_years() {
+    local old=$CHECK_TOOLS/packages/$1/dist
+    need_namespaces
+    need_debootstrap
+    need_history
+    need systemd-nspawn=systemd-container ssh=openssh-client python3
+    download "packages/$1" released_packages "$1"
+    ready
+    build dist/debian
+    logged dist/debian/two-years.sh "$old"/target/matriarch-*.tar.gz dist/target/matriarch-*.tar.gz
+    logged dist/debian/two-years.sh "$old"/debian/target/matriarch_*.deb dist/debian/target/matriarch_*.deb
 }
 
 adoption() {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param unreachable the members whose hosts could not be inspected
  */
-record DeployPlan(int revision, Start start, List<HostPlan> hosts, List<Server> unreachable) {
+record DeployPlan(int revision, Start start, List<HostPlan> hosts, List<Server> unreachable, List<BackupPlan> backups) {
     /** The origin of the servers' data. */
     enum Start {
         EXISTING,
@@ -29,6 +29,7 @@ record DeployPlan(int revision, Start start, List<HostPlan> hosts, List<Server> 
 
     boolean hasChanges() {
         return start != Start.EXISTING
+|| backups.stream().anyMatch(BackupPlan::hasChanges)
                 || hosts.stream()
                         .anyMatch(host -> host.needsSetup()
                                 || host.needsUpdate()
@@ -44,6 +45,7 @@ record DeployPlan(int revision, Start start, List<HostPlan> hosts, List<Server> 
         for (HostPlan host : hosts) {
             stepsOf(host).forEach(step -> lines.add(host.server().host() + ": " + step));
         }
+        backups.forEach(backup -> backup.steps().forEach(step -> lines.add(backup.host() + ": " + step)));
         unreachable.forEach(server -> lines.add(server.host() + ": unknown, because the host cannot be inspected"));
         if (hosts.stream().anyMatch(host -> !host.changes().containsAll(host.handEdits()))) {
             lines.add("To add the hand edits to ensemble.json, use --pull. To discard them, use --overwrite.");
@@ -104,7 +106,7 @@ record DeployPlan(int revision, Start start, List<HostPlan> hosts, List<Server> 
             ObjectNode node = list.addObject()
                     .put("host", host.server().host())
                     .put("id", host.server().id())
-                    .put("state", !state.isInstalled() ? "missing" : state.isRunning() ? "running" : "stopped")
+                    .put("state", state.name())
                     .put("revision", state.revisions().number())
                     .put("version", Objects.toString(state.build(), null))
                     .put("upgrade", Objects.toString(host.upgrade(), null))
@@ -118,6 +120,8 @@ record DeployPlan(int revision, Start start, List<HostPlan> hosts, List<Server> 
                 .put("host", server.host())
                 .put("id", server.id())
                 .put("state", "unknown"));
+        ArrayNode backupHosts = json.putArray("backups");
+        backups.forEach(backup -> backup.addTo(backupHosts.addObject()));
         return json;
     }
 

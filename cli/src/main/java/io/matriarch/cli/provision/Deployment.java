@@ -76,7 +76,7 @@ final class Deployment {
         if (!refusals.isEmpty()) {
             throw new OperationException("no host was changed.\n  " + String.join("\n  ", refusals));
         }
-        return new DeployPlan(directory.revisions().number(), start, hosts, unreachable);
+        return new DeployPlan(directory.revisions().number(), start, hosts, unreachable, ensemble.backup().plan(start == DeployPlan.Start.BACKUP));
     }
 
     private DeployPlan.Start start(Map<Server, HostState> states, List<Server> unreachable) throws OperationException {
@@ -145,6 +145,9 @@ final class Deployment {
             boolean hasBegun =
                     plan.hosts().stream().anyMatch(host -> host.state().hasData());
             Path restored = options.backup == null ? null : database.prepare(options.backup, hasBegun, runner);
+            if (restored != null) {
+ ensemble.backup().expectRestoredServers();
+}
             HostSetup.Extras extras = new HostSetup.Extras(restored, false);
             setUp(plan, plan.hosts(), HostSetup.Action.INSTALL, extras, true);
         }
@@ -176,6 +179,7 @@ final class Deployment {
             setUp(plan, plan.hosts(), HostSetup.Action.CERTIFICATES, HostSetup.Extras.NONE, false);
         }
         ensemble.awaitCertificates();
+        ensemble.backup().apply(plan.backups());
     }
 
     /** The hosts keep a copy of ensemble.json, which changes when the ensemble has first served. */

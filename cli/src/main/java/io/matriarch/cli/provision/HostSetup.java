@@ -81,7 +81,7 @@ final class HostSetup {
     Map<Server, HostState> inspect(List<Server> servers) throws IOException, InterruptedException {
         Map<Server, FutureTask<Optional<HostState>>> tasks = new LinkedHashMap<>();
         for (Server server : servers) {
-            FutureTask<Optional<HostState>> task = new FutureTask<>(() -> inspect(server));
+            FutureTask<Optional<HostState>> task = new FutureTask<>(() -> inspect(server.host(), directory.of(server)));
             tasks.put(server, task);
             start(task);
         }
@@ -96,14 +96,15 @@ final class HostSetup {
         return states;
     }
 
-    private Optional<HostState> inspect(Server server) throws IOException, InterruptedException {
+    /** Returns the report of the {@code setup} in {@code files}, unless the host cannot be reached. */
+    Optional<HostState> inspect(String host, Path files) throws IOException, InterruptedException {
         List<String> lines = new CopyOnWriteArrayList<>();
-        String files = ShellWords.quoted(directory.of(server).toAbsolutePath().resolve("setup"));
-        int exitCode = execute(server.host(), "cp " + files + " \"$work\"", "inspect", runner.leftMillis(), line -> {
+        String script = ShellWords.quoted(files.toAbsolutePath().resolve("setup"));
+        int exitCode = execute(host, "cp " + script + " \"$work\"", "inspect", runner.leftMillis(), line -> {
             if (line.startsWith(HostState.PREFIX)) {
                 lines.add(line);
             } else {
-                report(server.host(), line);
+                report(host, line);
             }
         });
         return Optional.of(HostState.parse(lines))

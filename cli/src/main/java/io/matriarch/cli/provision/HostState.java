@@ -59,6 +59,11 @@ record HostState(Map<String, String> facts, Map<String, String> files) {
         return facts.containsKey("running");
     }
 
+    /** Returns the state's name in the JSON plan. */
+    String name() {
+        return !isInstalled() ? "missing" : isRunning() ? "running" : "stopped";
+    }
+
     /** Whether the server has a snapshot or a transaction log. */
     boolean hasData() {
         return facts.containsKey("data");

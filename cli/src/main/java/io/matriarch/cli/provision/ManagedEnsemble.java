@@ -60,6 +60,10 @@ final class ManagedEnsemble {
         return hosts;
     }
 
+    BackupDeployment backup() {
+        return new BackupDeployment(directory, hosts, runner);
+    }
+
     /** Connects as the administrator, with the current files. */
     Network network() {
         return new Network(
@@ -195,6 +199,7 @@ final class ManagedEnsemble {
         awaitServing();
         administer(PolicyUpdate.Change.NONE);
         awaitCertificates();
+        backup().apply(backup().plan(false));
     }
 
     void awaitServing() throws OperationException, InterruptedException {
@@ -212,12 +217,13 @@ final class ManagedEnsemble {
         });
     }
 
-    /** Copies the certificates to every member, and waits until all use them. */
+    /** Copies the certificates to every member, and waits until all use them. The backup then gets its own. */
     void distributeCertificates() throws OperationException, IOException, InterruptedException {
         if (!hosts.isManual() || whyOutdated() != null) {
             onEveryMember(HostSetup.Action.CERTIFICATES);
             awaitCertificates();
         }
+        backup().updateContext();
     }
 
     void awaitCertificates() throws OperationException, InterruptedException {

@@ -87,9 +87,11 @@ abstract class MemberChangeCommand extends DirectoryCommand {
         if (old != null) {
             retire(ensemble, old);
         }
+        ensemble.backup().updateContext();
         printMembers(result);
         print("The contexts in " + directory.root()
-                + " list these servers. Copy them to the applications and the backup.");
+                + " list these servers. Copy them to the applications"
+ + (directory.inventory().blueprint().backup() == null ? " and the backup." : "."));
     }
 
     /** Prepares the host before the membership changes, so that a mistyped name leaves no observer behind. */

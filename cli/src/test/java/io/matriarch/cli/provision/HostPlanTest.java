@@ -138,7 +138,7 @@ class HostPlanTest {
         assertThat(plan.updated(ManagedFile.JVM))
                 .isEqualTo(
                         "JAVA_HOME=/jdk\n#ZK_SERVER_HEAP=1000\nZK_SERVER_HEAP=\"2g\"\nSERVER_JVMFLAGS=\"-Da.password=hunter2\"\n");
-        DeployPlan whole = new DeployPlan(1, DeployPlan.Start.EXISTING, List.of(plan), List.of());
+        DeployPlan whole = new DeployPlan(1, DeployPlan.Start.EXISTING, List.of(plan), List.of(), List.of());
         assertThat(whole.lines() + " " + whole.toJson())
                 .contains("ssl.keyStore.password", "2g")
                 .doesNotContain("hunter2", "dynamicConfigFile");

@@ -1,5 +1,7 @@
 package io.matriarch.cli.provision.directory;
 
+import io.matriarch.admin.connection.Address;
+import io.matriarch.cli.option.TimeSpan;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,5 +17,13 @@ public record BackupHost(
     public BackupHost {
         host = HostNames.parse(host);
         Blueprint.requireAbsolute("the backup's directory", directory);
+        Address.port(Integer.toString(metricsPort));
+        if (retain != null) {
+            try {
+                new TimeSpan().convert(retain);
+            } catch (RuntimeException e) {
+                throw new IllegalArgumentException("the backup's retain '" + retain + "' is not a duration such as 14d", e);
+            }
+        }
     }
 }

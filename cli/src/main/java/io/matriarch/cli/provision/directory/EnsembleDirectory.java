@@ -31,6 +31,7 @@ public final class EnsembleDirectory implements Closeable {
             "authority",
             "restoring",
             "hosts",
+            BackupFiles.DIRECTORY,
             "apps",
             ClientFiles.ADMIN,
             ClientFiles.BACKUP);

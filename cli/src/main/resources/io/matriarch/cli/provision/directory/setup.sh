@@ -47,10 +47,11 @@ cd /
 # An update continues when the connection is lost, and the next action waits for it.
 trap '' HUP PIPE
 say() { printf '%s\n' "$*" 2> /dev/null || true; }
-if [ -d "$state" ] && command -v flock > /dev/null; then
+lock_state() {
+    [ -d "$state" ] && command -v flock > /dev/null || return 0
     exec 9< "$state"
     flock -w 300 9 || fail "another setup is still running on this host"
-fi
+}
 
 has_systemd() { [ -z "$prefix" ] && [ -d /run/systemd/system ]; }
 has_package() { [ "$home" = /usr/share/matriarch ]; }
@@ -165,6 +166,11 @@ require_unused_host() {
 
 find_package() { for package in "$here"/*.deb "$here"/*.tar.gz ''; do [ ! -f "$package" ] || break; done; }
 
+require_package() {
+    [ -n "$is_deployed" ] || echo "Matriarch is not installed in $home. Put its tarball or Debian package into $here." >&2
+    exit 4
+}
+
 install_package() {
     [ -z "$prefix" ] || fail "the Debian package cannot be installed in $prefix; use the tarball"
     say "installing the Debian package"
@@ -205,16 +211,15 @@ install_software() {
             unpack
             mv "$home.new" "$home"
             ;;
-        *)
-            [ -n "$is_deployed" ] || echo "Matriarch is not installed in $home. Put its tarball or Debian package into $here." >&2
-            exit 4
-            ;;
+        *) require_package ;;
     esac
 }
 
+create_user() { id matriarch > /dev/null 2>&1 || useradd --system --user-group --home-dir "$data" --shell /usr/sbin/nologin matriarch; }
+
 # Gives the tarball the user, the command and the unit that the Debian package has.
 integrate_tarball() {
-    id matriarch > /dev/null 2>&1 || useradd --system --user-group --home-dir "$data" --shell /usr/sbin/nologin matriarch
+    create_user
     [ -e /usr/local/bin/matriarch ] || ln -sf "$home/bin/matriarch" /usr/local/bin/matriarch
     unit=/etc/systemd/system/matriarch.service
     if has_systemd && [ ! -e $unit ]; then
@@ -335,8 +340,9 @@ add_jvm_options() {
 
 record_deployed() { for name in $MANAGED; do [ ! -f "$here/$name" ] || remember "$here/$name" "deployed/$name"; done; }
 
+report() { printf '@matriarch %s\n' "$*"; }
+
 inspect() {
-    report() { printf '@matriarch %s\n' "$*"; }
     if [ "$installed_id" = "$id" ] && [ -f "$conf/zoo.cfg" ]; then
         [ ! -f "$data/myid" ] || [ ! -x "$home/bin/zkServer.sh" ] || report installed
         ! has_data || report data
@@ -489,6 +495,8 @@ start_server() {
     fi
 }
 
+# backup.sh replaces the rest of this file.
+lock_state
 installed_id=
 if [ -f "$conf/member-id" ]; then
     read -r installed_ensemble installed_id < "$conf/member-id"
