@@ -37,8 +37,9 @@ class BackupHostMatrix extends LocalDeployment {
 
     @Test
     void theBackup_followsTheDescription_andIsNeverDeleted() throws Exception {
-        run("matriarch init --client-port %d --quorum-port %d --election-port %d --admin-port %d --backup 127.0.0.1 127.0.0.1"
-                .formatted(port, FreePorts.next(), FreePorts.next(), FreePorts.next()));
+        run(
+                "matriarch init --client-port %d --quorum-port %d --election-port %d --admin-port %d --backup 127.0.0.1 127.0.0.1"
+                        .formatted(port, FreePorts.next(), FreePorts.next(), FreePorts.next()));
         edit("\"metricsPort\" : \\d+", "\"metricsPort\" : " + FreePorts.next());
         assertThat(run("matriarch deploy --json"))
                 .contains("\"backups\":[{\"host\":\"127.0.0.1\",\"described\":true,\"state\":\"missing\"");

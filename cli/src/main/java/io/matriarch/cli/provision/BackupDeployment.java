@@ -106,7 +106,10 @@ final class BackupDeployment {
         Path files = derive();
         if (files != null
                 && !hosts.run(
-                        String.valueOf(files.getFileName()), files, HostSetup.Action.CERTIFICATES, HostSetup.Extras.NONE)) {
+                        String.valueOf(files.getFileName()),
+                        files,
+                        HostSetup.Action.CERTIFICATES,
+                        HostSetup.Extras.NONE)) {
             runner.report("Warning: the backup on " + files.getFileName()
                     + " lacks its new context, and may stop working. Correct the cause, and run 'matriarch deploy'.");
         }

@@ -49,7 +49,9 @@ public final class CertsCommand extends ProvisionCommand.Group {
     private static String handOut(EnsembleDirectory directory) {
         return "Copy these directories to where they are used, and restart their clients:\n"
                 + Stream.concat(
-                                directory.inventory().blueprint().backup() == null ? Stream.of(directory.admin(), directory.backup()) : Stream.of(directory.admin()),
+                                directory.inventory().blueprint().backup() == null
+                                        ? Stream.of(directory.admin(), directory.backup())
+                                        : Stream.of(directory.admin()),
                                 directory.inventory().activeApps().stream().map(directory::of))
                         .map(path -> "\n  " + path)
                         .collect(Collectors.joining());

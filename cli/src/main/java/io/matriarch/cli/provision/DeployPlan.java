@@ -29,7 +29,7 @@ record DeployPlan(int revision, Start start, List<HostPlan> hosts, List<Server> 
 
     boolean hasChanges() {
         return start != Start.EXISTING
-|| backups.stream().anyMatch(BackupPlan::hasChanges)
+                || backups.stream().anyMatch(BackupPlan::hasChanges)
                 || hosts.stream()
                         .anyMatch(host -> host.needsSetup()
                                 || host.needsUpdate()

@@ -76,7 +76,12 @@ final class Deployment {
         if (!refusals.isEmpty()) {
             throw new OperationException("no host was changed.\n  " + String.join("\n  ", refusals));
         }
-        return new DeployPlan(directory.revisions().number(), start, hosts, unreachable, ensemble.backup().plan(start == DeployPlan.Start.BACKUP));
+        return new DeployPlan(
+                directory.revisions().number(),
+                start,
+                hosts,
+                unreachable,
+                ensemble.backup().plan(start == DeployPlan.Start.BACKUP));
     }
 
     private DeployPlan.Start start(Map<Server, HostState> states, List<Server> unreachable) throws OperationException {
@@ -146,8 +151,8 @@ final class Deployment {
                     plan.hosts().stream().anyMatch(host -> host.state().hasData());
             Path restored = options.backup == null ? null : database.prepare(options.backup, hasBegun, runner);
             if (restored != null) {
- ensemble.backup().expectRestoredServers();
-}
+                ensemble.backup().expectRestoredServers();
+            }
             HostSetup.Extras extras = new HostSetup.Extras(restored, false);
             setUp(plan, plan.hosts(), HostSetup.Action.INSTALL, extras, true);
         }

@@ -1,6 +1,7 @@
 package io.matriarch.cli.provision;
 
 import io.matriarch.cli.option.TimeSpan;
+import io.matriarch.cli.provision.directory.BackupHost;
 import io.matriarch.cli.provision.directory.Blueprint;
 import io.matriarch.cli.provision.directory.EnsembleDirectory;
 import io.matriarch.cli.provision.directory.HostNames;
@@ -109,6 +110,12 @@ public final class InitCommand extends ProvisionCommand {
     private @Nullable String heap;
 
     @Option(
+            names = "--backup",
+            paramLabel = "HOST",
+            description = "The host that runs a continuous backup. It may be a server's host.")
+    private @Nullable String backupHost;
+
+    @Option(
             names = "--valid-for",
             paramLabel = "TIME",
             converter = TimeSpan.class,
@@ -140,7 +147,7 @@ public final class InitCommand extends ProvisionCommand {
                 List.of(),
                 validMillis,
                 false,
-                null);
+                backupHost == null ? null : new BackupHost(backupHost, null, null, BackupHost.DEFAULT_METRICS_PORT));
         EnsembleDirectory.create(root, Inventory.of(blueprint.withIsolation(), names))
                 .forEach(warning -> report("Warning: " + warning));
         if (names.size() < 3) {
@@ -166,6 +173,10 @@ public final class InitCommand extends ProvisionCommand {
         print("  %-5d  to the other servers, the backup and this machine".formatted(quorumPort));
         print("  %-5d  to the other servers".formatted(electionPort));
         print("  %-5d  to monitoring and this machine".formatted(adminPort));
+        if (blueprint.backup() != null) {
+            print("  %-5d  to monitoring, only on the backup's host"
+                    .formatted(blueprint.backup().metricsPort()));
+        }
     }
 
     private void printSteps(boolean isLocal) {

@@ -91,7 +91,7 @@ abstract class MemberChangeCommand extends DirectoryCommand {
         printMembers(result);
         print("The contexts in " + directory.root()
                 + " list these servers. Copy them to the applications"
- + (directory.inventory().blueprint().backup() == null ? " and the backup." : "."));
+                + (directory.inventory().blueprint().backup() == null ? " and the backup." : "."));
     }
 
     /** Prepares the host before the membership changes, so that a mistyped name leaves no observer behind. */

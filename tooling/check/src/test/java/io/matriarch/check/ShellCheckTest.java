@@ -21,9 +21,9 @@ class ShellCheckTest {
         FakeRepository.requirePrograms("shellcheck");
         List<String> scripts = new ArrayList<>(List.of(
                 "dist/debian/deploy.sh",
-"dist/debian/hosts.sh",
-"dist/debian/two-years.sh",
-"cli/src/main/resources/io/matriarch/cli/provision/directory/backup.sh",
+                "dist/debian/hosts.sh",
+                "dist/debian/two-years.sh",
+                "cli/src/main/resources/io/matriarch/cli/provision/directory/backup.sh",
                 "cli/src/main/resources/io/matriarch/cli/completion/matriarch.bash",
                 "cli/src/main/resources/io/matriarch/cli/provision/directory/setup.sh"));
         for (String directory :

@@ -40,7 +40,9 @@ public final class BackupFiles {
             return List.of();
         }
         try (Stream<Path> hosts = Files.list(parent)) {
-            return hosts.filter(host -> Files.exists(host.resolve("setup"))).sorted().toList();
+            return hosts.filter(host -> Files.exists(host.resolve("setup")))
+                    .sorted()
+                    .toList();
         }
     }
 
@@ -60,7 +62,8 @@ public final class BackupFiles {
         String home = isSystem ? "/opt/matriarch-backup" : prefix + "/matriarch";
         String data = Objects.requireNonNullElse(
                 backup.directory(), isSystem ? "/var/lib/matriarch-backup" : prefix + "/data");
-        List<String> command = new ArrayList<>(List.of(home + "/bin/matriarch", "backup", "--context", conf, "--to", data));
+        List<String> command =
+                new ArrayList<>(List.of(home + "/bin/matriarch", "backup", "--context", conf, "--to", data));
         if (backup.retain() != null) {
             command.add("--retain=" + backup.retain());
         }
@@ -88,8 +91,11 @@ public final class BackupFiles {
     private static String runScript(Blueprint blueprint, BackupHost backup, List<String> command) {
         String heap = Objects.requireNonNullElse(blueprint.heap(), "1000").replaceFirst("\\d$", "$0m");
         List<String> options = new ArrayList<>(List.of("-Xmx" + heap));
-        blueprint.jvmOptions().stream().filter(option -> option.startsWith("-Djute.")).forEach(options::add);
-        String metrics = new Address(HostNames.isLoopback(backup.host()) ? backup.host() : "0.0.0.0", backup.metricsPort())
+        blueprint.jvmOptions().stream()
+                .filter(option -> option.startsWith("-Djute."))
+                .forEach(options::add);
+        String metrics = new Address(
+                        HostNames.isLoopback(backup.host()) ? backup.host() : "0.0.0.0", backup.metricsPort())
                 .toString();
         return """
                 # To change this file, edit ensemble.json, and run "matriarch deploy". With the argument "once", it takes one backup.

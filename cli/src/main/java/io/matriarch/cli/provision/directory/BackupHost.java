@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record BackupHost(
         String host, @Nullable String directory, @Nullable String retain, int metricsPort) {
+    public static final int DEFAULT_METRICS_PORT = 7001;
+
     /** Throws IllegalArgumentException if a value is invalid. */
     public BackupHost {
         host = HostNames.parse(host);
@@ -22,7 +24,8 @@ public record BackupHost(
             try {
                 new TimeSpan().convert(retain);
             } catch (RuntimeException e) {
-                throw new IllegalArgumentException("the backup's retain '" + retain + "' is not a duration such as 14d", e);
+                throw new IllegalArgumentException(
+                        "the backup's retain '" + retain + "' is not a duration such as 14d", e);
             }
         }
     }

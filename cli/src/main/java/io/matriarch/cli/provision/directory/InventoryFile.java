@@ -68,7 +68,11 @@ public final class InventoryFile {
                 Map.of("hostSettings", Map.of(), "jvmOptions", List.of(), "companyCa", false),
                 "heap",
                 "backup");
-        addMissing(tree.path("blueprint").path("backup"), Map.of("metricsPort", 7001), "directory", "retain");
+        addMissing(
+                tree.path("blueprint").path("backup"),
+                Map.of("metricsPort", BackupHost.DEFAULT_METRICS_PORT),
+                "directory",
+                "retain");
         for (JsonNode app : tree.path("apps")) {
             addMissing(
                     app,
