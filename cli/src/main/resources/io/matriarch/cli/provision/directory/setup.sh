@@ -414,7 +414,7 @@ check() {
     # A server ignores many mistakes, so pass on what the check says about the new lines.
     [ "$action" = check ] || return 0
     settings_in < "$next/zoo.cfg" | grep -vxF "$(show zoo.cfg | settings_in)" | while IFS='=' read -r key _; do
-        printf '%s\n' "$output" | grep -F -e "$key" || true
+        printf '%s\n' "$output" | grep -A 1 -F -e " $key=" || true
     done
 }
 
