@@ -4,7 +4,7 @@
 # src/trial has the tests, and a model of the kubelet. Everything runs in private namespaces without a route to the outside.
 # Takes about 25 minutes and requires root, Python 3.9, and a Java runtime below /usr.
 #
-#   apt-get install --no-install-recommends bubblewrap iproute2 netcat-openbsd openssl
+#   apt-get install --no-install-recommends bubblewrap iproute2 netcat-openbsd openssl wget
 #   micromamba create -p DIR -c conda-forge kubernetes-helm kubernetes-server kubernetes-client etcd
 #   mvn package -DskipTests -pl dist -am
 #   PATH=DIR/bin:$PATH dist/kubernetes/try.sh
@@ -14,7 +14,7 @@ set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd -P)
 refuse() { echo "$*; see the first lines of $0" >&2; exit 2; }
 [ "$(id -u)" = 0 ] || refuse "this test requires root"
-for program in helm kubectl etcd kube-apiserver kube-controller-manager kube-scheduler bwrap ip nc openssl python3; do
+for program in helm kubectl etcd kube-apiserver kube-controller-manager kube-scheduler bwrap ip nc openssl python3 wget; do
     command -v $program > /dev/null || refuse "no $program in PATH"
 done
 tarball=${TARBALL:-$(compgen -G "$here/../target/matriarch-*.tar.gz")} || refuse "no tarball in dist/target"

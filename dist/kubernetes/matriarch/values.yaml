@@ -51,6 +51,7 @@ storage:
 # A continuous backup (docs/guide/backup.md): the Deployment RELEASE-backup, with its own volume. It gets a server's heap and resources.
 # Earlier charts used a StatefulSet with the pod RELEASE-backup-0. An upgrade keeps its volume, and size and class must match that claim.
 # If your tool does not prune, the old pod continues and blocks the new one until you run "kubectl delete statefulset RELEASE-backup".
+# The volume outlives the release. In the output of "helm template", a Job with its own Role creates the claim, so that kubectl keeps it.
 backup:
   enabled: false
   retain: 7d

@@ -82,7 +82,7 @@ def start_control_plane():
     (WORK / "kubeconfig").write_text(json.dumps(settings))
     start("etcd --unsafe-no-fsync")
     start(f"""kube-apiserver --etcd-servers=http://127.0.0.1:2379 --bind-address=127.0.0.1 --advertise-address={GATEWAY}
-        --cert-dir=certificates --token-auth-file=tokens --authorization-mode=AlwaysAllow --endpoint-reconciler-type=none
+        --cert-dir=certificates --token-auth-file=tokens --authorization-mode=RBAC --endpoint-reconciler-type=none
         --service-cluster-ip-range=10.98.0.0/24 --disable-admission-plugins=ServiceAccount,TaintNodesByCondition
         --service-account-issuer=trial --service-account-key-file=accounts.key --service-account-signing-key-file=accounts.key""")
     wait_for("the API server", is_up)

@@ -1,13 +1,16 @@
 """Upgrades from every earlier chart keep the backup's volume. The API server itself checks all immutable fields. No server runs."""
 
 import json
+import os
+import shutil
+import subprocess
 import unittest
 
 from api import NAMESPACE, WORK, call, wait_for
 from release import CHART, REPOSITORY, cluster, sh, upgrade
 from test_values import EVERYTHING
 
-EARLIER = ("5d536485", "270a3c15")
+EARLIER = ("5d536485", "270a3c15", "065a23c2")
 VALUES = "--set backup.enabled=true,image=matriarch:missing"
 CLAIM = "backup-zk-backup-0"
 
@@ -24,9 +27,26 @@ def volume():
     return claim and "deletionTimestamp" not in claim["metadata"] and claim["status"]["phase"] == "Bound" and claim["spec"]["volumeName"]
 
 
+def run_jobs():
+    """The model has no Job controller, so this runs each Job's command with the token of its service account."""
+    account = WORK / "account"
+    account.mkdir(exist_ok=True)
+    shutil.copy(next(WORK.glob("*/apiserver.crt")), account / "ca.crt")
+    for job in json.loads(sh("kubectl get jobs -o json"))["items"]:
+        pod = job["spec"]["template"]["spec"]
+        (account / "token").write_text(sh(f"kubectl create token {pod['serviceAccountName']}"))
+        (container,) = pod["containers"]
+        command = [word.replace("/var/run/secrets/kubernetes.io/serviceaccount", str(account)) for word in container["command"]]
+        variables = {variable["name"]: variable["value"] for variable in container["env"]}
+        variables |= {"KUBERNETES_SERVICE_HOST": "127.0.0.1", "KUBERNETES_SERVICE_PORT": "6443"}
+        result = subprocess.run(command, env=os.environ | variables, capture_output=True, text=True, timeout=90)
+        assert result.returncode == 0, result.stdout + result.stderr
+    sh("kubectl delete jobs --all")
+
+
 def remove_all():
     sh(f"helm uninstall zk --ignore-not-found; helm template zk {CHART} | kubectl delete --ignore-not-found -f -")
-    sh("kubectl delete statefulset,deployment --all")
+    sh("kubectl delete statefulset,deployment,job --all")
     wait_for("the pods to stop", lambda: not call("GET", f"{NAMESPACE}/pods")["items"])
     sh("kubectl delete pvc --all")
 
@@ -43,10 +63,30 @@ class EarlierChartsTest(unittest.TestCase):
             for apply in ("| kubectl apply", f"--values {WORK}/upgrade.json | kubectl apply --server-side"):
                 with self.subTest(chart=chart, apply=apply):
                     sh(f"helm template zk {chart} {VALUES} {apply} -f -")
+                    run_jobs()
                     before = wait_for("the backup's volume", volume)
                     sh(f"helm template zk {CHART} {VALUES} {apply} -f -; kubectl delete statefulset zk-backup --ignore-not-found")
+                    run_jobs()
                     self.assert_kept(before)
                 remove_all()
+
+    def test_kubectl_never_deletes_the_volume(self):
+        prune = "kubectl apply --prune --selector app.kubernetes.io/instance=zk -f -"
+        for chart in charts()[-2:]:
+            with self.subTest(chart=chart):
+                sh(f"helm template zk {chart} {VALUES} | {prune}")
+                run_jobs()
+                before = wait_for("the backup's volume", volume)
+                sh(f"helm template zk {CHART} {VALUES},backup.size=40Gi | kubectl apply -f -")
+                run_jobs()
+                self.assertIn("40Gi", sh(f"kubectl get pvc {CLAIM} -o 'jsonpath={{.spec.resources}}'"))
+                sh(f"helm template zk {CHART} {VALUES},backup.enabled=false | {prune}")
+                self.assertEqual(volume(), before)
+                sh(f"helm template zk {CHART} {VALUES} | {prune}")
+                self.assert_kept(before)
+                sh(f"helm template zk {CHART} {VALUES} | kubectl delete -f -")
+                self.assertEqual(volume(), before)
+            remove_all()
 
     def test_helm_never_deletes_the_volume(self):
         for chart in charts():

@@ -34,7 +34,7 @@ class ValuesTest(unittest.TestCase):
         self.assertIn("admin.snapshot.enabled=false", rendered)
         (WORK / "rendered.yaml").write_text(rendered)
         items = json.loads(sh('kubectl apply --dry-run=server --validate=strict -o json -f "$WORK/rendered.yaml"'))["items"]
-        backup, servers = (item["spec"]["template"] for item in items if "template" in item.get("spec", {}))
+        backup, servers = (item["spec"]["template"] for item in items if item["kind"] in ("Deployment", "StatefulSet"))
         self.assertEqual(servers["spec"]["topologySpreadConstraints"][0]["labelSelector"]["matchLabels"], servers["metadata"]["labels"])
         for pod in (backup["spec"], servers["spec"]):
             for name in ("imagePullSecrets", "nodeSelector", "tolerations", "priorityClassName"):
