@@ -148,6 +148,17 @@ groups:
           summary: "A certificate on the {{ $labels.key }} port of {{ $labels.instance }} expires within 30 days or has expired;
             see its log"
 
+      # One alert for each client, whichever servers it is connected to.
+      - alert: ZooKeeperClientCertificateExpiring
+        expr: >-
+          max by (cluster, job, namespace, kubernetes_namespace, app_kubernetes_io_instance, ensemble, subject) (
+            matriarch_client_certificate_expiring
+          ) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "The certificate of the client {{ $labels.subject }} expires soon or has expired; install a renewed one, and restart it"
+
       - alert: ZooKeeperTlsFailing
         expr: matriarch_tls_failing > 0
         for: 5m

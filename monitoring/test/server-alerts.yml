@@ -157,6 +157,22 @@ tests:
           - {labels: '{alertname="ZooKeeperCertificateExpiring",severity="warning",job="zk",instance="a",key="client"}', value: 1}
       - {expr: *firing, eval_time: 70m, exp_samples: []}
 
+  - name: a client with an expiring certificate moves to another server, and is then restarted with a new one
+    interval: 1m
+    input_series:
+      - {series: 'up{job="zk",instance="a"}', values: 1x70}
+      - {series: 'znode_count{job="zk",instance="a"}', values: 5x70}
+      - {series: 'matriarch_client_certificate_expiring{job="zk",instance="a",subject="CN=billing"}', values: 1x9 stale}
+      - {series: 'matriarch_client_certificate_expiring{job="zk",instance="b",subject="CN=billing"}', values: _x10 1x19 0x40}
+      - {series: 'matriarch_client_certificate_expiring{job="zk",instance="a",subject="CN=shop"}', values: 0x70}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 9m, exp_samples: []}
+      - expr: *firing
+        eval_time: 20m
+        exp_samples:
+          - {labels: '{alertname="ZooKeeperClientCertificateExpiring",severity="warning",job="zk",subject="CN=billing"}', value: 1}
+      - {expr: *firing, eval_time: 70m, exp_samples: []}
+
   - name: unusable TLS files
     interval: 1m
     input_series:

@@ -232,6 +232,50 @@ class CallerIdentityTest {
     }
 
     @Test
+    void onlyTheSuperuserListsSessionsRegardlessOfTheWhitelist() throws Exception {
+        start(CONSOLE);
+        try (ReadingSession session = ReadingSession.open(address(), network(shop))) {
+            assertThat(FourLetterWord.send(network(admin), session.server(), "cons"))
+                    .contains("sid=0x");
+            assertThat(http(admin, "GET /console/api/v1/sessions"))
+                    .startsWith("200")
+                    .contains("timeoutMillis");
+            assertThatThrownBy(() -> FourLetterWord.send(network(shop), address(), "dump"))
+                    .hasMessageContaining("whitelist");
+            assertThatThrownBy(() -> FourLetterWord.send(network(admin), address(), "envi"))
+                    .hasMessageContaining("whitelist");
+        }
+    }
+
+    @Test
+    void onlyAMemberRunsWordsOnTheAdminPort() throws Exception {
+        start(BOTH_CAS);
+
+        assertThat(http(server, "GET /member/word?name=dump")).startsWith("200").contains("Sessions with Ephemerals");
+        assertThat(http(server, "GET /member/word?name=crst")).startsWith("400");
+        for (TestIdentity other :
+                List.of(shop, admin, serverCa.issue("backup", 100), serverCa.issue("x", 100, new Extension[0]))) {
+            assertThat(http(other, "GET /member/word?name=dump")).startsWith("403");
+        }
+    }
+
+    @Test
+    void withIsolationOnlyOperatorsAndItsHolderLearnOfAnExpiringCertificate() throws Exception {
+        start(BOTH_CAS + "matriarch.isolation=true");
+        TestIdentity billing = clientCa.issue("billing", 5);
+        try (ReadingSession session = ReadingSession.open(address(), network(billing))) {
+            for (TestIdentity entitled : List.of(admin, billing)) {
+                assertThat(FourLetterWord.send(network(entitled), session.server(), "peer"))
+                        .contains("client CN=billing expires");
+            }
+            assertThat(http(admin, "GET /metrics")).contains("expiring{subject=\"CN=billing\"} 1");
+            assertThat(FourLetterWord.send(network(shop), address(), "peer")).doesNotContain("billing");
+            assertThat(http(shop, "GET /metrics")).startsWith("200").doesNotContain("billing");
+        }
+        await().until(() -> !http(admin, "GET /metrics").contains("billing"));
+    }
+
+    @Test
     void onlyTheSuperusersCertificateChangesTheMembers() throws Exception {
         start("reconfigEnabled=true");
 

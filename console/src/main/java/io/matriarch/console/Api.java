@@ -210,6 +210,14 @@ final class Api {
 
     private JsonNode sessions(HttpRequest request) throws ApiException, InterruptedException {
         requireMonitor(request);
+        if (server != null
+                && ServerWords.areNeeded(server)
+                && !server.mayListSessions(ChangeLog.proofs(credentials(request)))) {
+            throw new ApiException(
+                    403,
+                    "NOAUTH",
+                    "only the superuser can see the clients. To show them to everyone: " + Clients.WHITELIST_ADVICE);
+        }
         Clients.Query query = new Clients.Query(
                 RequestParameters.parameter(request, "find", ""),
                 RequestParameters.count(request, "ephemerals", Clients.MAX_EPHEMERALS, Clients.MAX_EPHEMERALS),

@@ -3,20 +3,15 @@ package io.matriarch.console;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.admin.connection.Network;
-import io.matriarch.console.ensemble.Clients;
-import io.matriarch.console.znode.ChangeLog;
 import io.matriarch.server.admin.AdminPage;
 import io.matriarch.server.admin.PageServer;
 import io.matriarch.server.config.AdminSettings;
 import io.matriarch.server.http.HttpAnswer;
 import io.matriarch.server.http.HttpRequest;
-import io.matriarch.server.internal.words.FourLetterWords;
 import io.matriarch.wire.election.HostPort;
-import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.zookeeper.client.ZKClientConfig;
-import org.jspecify.annotations.Nullable;
 
 /** Provides the console on a server's admin port. */
 public final class ServerConsole implements AdminPage {
@@ -35,13 +30,13 @@ public final class ServerConsole implements AdminPage {
 
     @Override
     public Open open(String prefix, PageServer server, AdminSettings.Console settings, boolean isTls) {
-        HostPort here = server.clientAddress();
+        HostPort here = server.listedAddress();
         Console console = new Console(
                 new Network(
                         null,
                         TIMEOUT_MILLIS,
                         anonymous(),
-                        server.isTlsOnly() || server.isolates() ? (to, word) -> answer(server, to, word) : null),
+                        ServerWords.areNeeded(server) ? new ServerWords(server, TIMEOUT_MILLIS) : null),
                 null,
                 List.of(new Address(here.host(), here.port())),
                 here.toString(),
@@ -60,23 +55,5 @@ public final class ServerConsole implements AdminPage {
                 console.close();
             }
         };
-    }
-
-    /** Runs words for this server in the process. The console has no certificate for the others, and no role on them. */
-    private static @Nullable String answer(PageServer server, Address to, String word) throws IOException {
-        HostPort here = server.clientAddress();
-        boolean isHere = to.port() == here.port() && to.host().equals(here.host());
-        if (!isHere && server.isolates() && FourLetterWords.listsClients(word)) {
-            throw new IOException(Clients.ONLY_OWN_SERVER);
-        } else if (!isHere && (to.port() != here.port() || !server.isTlsOnly())) {
-            return null;
-        } else if (!isHere) {
-            throw new IOException("the built-in console cannot query another server over TLS; run 'matriarch console'");
-        }
-        String response = ChangeLog.await(server.answerWord(word), null);
-        if (response == null) {
-            throw new IOException("the server did not respond in time");
-        }
-        return response;
     }
 }

@@ -28,10 +28,7 @@ public final class Clients {
     private static final Pattern LINE = Pattern.compile("^ *\\S*?/(\\S+)\\[\\d+]\\((.*)\\)$");
 
     /** Names the words of all views, so that one rolling restart is enough. */
-    private static final String WHITELIST_ADVICE = "Append cons,dump,busy,wchc to the value of 4lw.commands.whitelist.";
-
-    public static final String ONLY_OWN_SERVER =
-            "with isolation, the built-in console lists only the clients of its own server";
+    public static final String WHITELIST_ADVICE = "Append cons,dump,busy,wchc to the value of 4lw.commands.whitelist.";
 
     private static final int MAX_LISTED = 1000;
     public static final int MAX_EPHEMERALS = 100;
@@ -115,8 +112,8 @@ public final class Clients {
         List<String> omissions = new ArrayList<>(overview.omissions());
         if (!silent.isEmpty()) {
             omissions.add("No client list from " + String.join(", ", silent) + ". "
-                    + (server != null && server.isolates() && !found.isEmpty()
-                            ? "With isolation, the built-in console lists only the clients of its own server."
+                    + (server != null && (server.isolates() || server.isTlsOnly()) && !found.isEmpty()
+                            ? "The built-in console cannot query these admin ports as a member; run 'matriarch console'."
                             : WHITELIST_ADVICE));
         }
         if (server == null && overview.isIsolated()) {

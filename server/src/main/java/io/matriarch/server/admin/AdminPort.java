@@ -13,6 +13,7 @@ import io.matriarch.server.internal.Internal;
 import io.matriarch.server.internal.inspection.CallerAccess;
 import io.matriarch.server.metrics.MetricsCollector;
 import io.matriarch.server.tls.CallerCertificates;
+import io.matriarch.server.tls.MemberCertificates;
 import io.matriarch.wire.Id;
 import java.net.InetAddress;
 import java.util.List;
@@ -39,6 +40,7 @@ import org.jspecify.annotations.Nullable;
  * /stopping          whether this server is about to stop
  * /metrics           Prometheus metrics
  * /console/          the web console, if enabled
+ * /member/word       a four-letter word, for the console of another member
  * </pre>
  */
 public final class AdminPort implements HttpHandler {
@@ -72,21 +74,24 @@ public final class AdminPort implements HttpHandler {
     private final DatabaseCommands databaseCommands;
     private final ConsolePage console;
     private final @Nullable CallerCertificates certificates;
+    private final @Nullable MemberCertificates members;
     private CompletableFuture<Boolean> lastListing = CompletableFuture.completedFuture(true);
     private volatile @Nullable AskedServer server;
 
     /** Creates the handler. Until a server is attached, probes report that it is starting. */
     public AdminPort(AdminSettings settings) {
-        this(settings, null);
+        this(settings, null, null);
     }
 
-    /** Creates a handler that identifies callers with {@code certificates}, unless that is null. */
+    /** Creates a handler that identifies callers with {@code certificates} and {@code members}, unless they are null. */
     @Internal
-    public AdminPort(AdminSettings settings, @Nullable CallerCertificates certificates) {
+    public AdminPort(
+            AdminSettings settings, @Nullable CallerCertificates certificates, @Nullable MemberCertificates members) {
+        this.members = members;
         this.certificates = certificates;
         this.settings = settings;
         this.databaseCommands = new DatabaseCommands(settings);
-        this.console = new ConsolePage(settings);
+        this.console = new ConsolePage(settings, members);
     }
 
     /** Attaches the running server and registers this port's metrics with it. */
@@ -126,6 +131,7 @@ public final class AdminPort implements HttpHandler {
             case "/readyz" -> health.ready(running);
             case "/leader" -> health.leading(running);
             case "/stopping" -> stop.answer(request, running);
+            case MemberWords.PATH -> MemberWords.answer(request, running, members);
             case "/metrics" ->
                 running != null && MetricsPort.requireTls(running.config().metricsPorts())
                         ? CompletableFuture.completedFuture(

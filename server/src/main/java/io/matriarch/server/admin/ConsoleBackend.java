@@ -4,6 +4,7 @@ import io.matriarch.core.isolation.IsolationPolicy;
 import io.matriarch.core.peer.PeerStatus;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.server.client.ConsoleTickets;
+import io.matriarch.server.config.ClientTlsSettings;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.history.ChangeHistory;
 import io.matriarch.server.history.HistoryPage;
@@ -11,6 +12,7 @@ import io.matriarch.server.history.SessionClient;
 import io.matriarch.server.history.SessionRecordFiles;
 import io.matriarch.server.http.BlockingWork;
 import io.matriarch.server.internal.inspection.CallerAccess;
+import io.matriarch.server.tls.MemberCertificates;
 import io.matriarch.storage.RealFileSystem;
 import io.matriarch.storage.StorageOptions;
 import io.matriarch.wire.Bytes;
@@ -22,12 +24,14 @@ import io.matriarch.wire.text.Hex;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
+import java.net.URI;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +45,7 @@ final class ConsoleBackend implements PageServer {
     private final HostPort clients;
     private final ConsoleTickets tickets;
     private final int privatePort;
+    private final @Nullable MemberCertificates members;
     private final ChangeHistory history;
 
     /**
@@ -49,7 +54,13 @@ final class ConsoleBackend implements PageServer {
      * @param clients the server's client address as seen from this machine
      * @param privatePort the loopback port that accepts {@code tickets}; unused without TLS for clients
      */
-    ConsoleBackend(AskedServer server, HostPort clients, ConsoleTickets tickets, int privatePort) {
+    ConsoleBackend(
+            AskedServer server,
+            HostPort clients,
+            ConsoleTickets tickets,
+            int privatePort,
+            @Nullable MemberCertificates members) {
+        this.members = members;
         this.tickets = tickets;
         this.privatePort = privatePort;
         ServerConfig config = server.config();
@@ -64,6 +75,33 @@ final class ConsoleBackend implements PageServer {
     @Override
     public HostPort clientAddress() {
         return clients;
+    }
+
+    @Override
+    public HostPort listedAddress() {
+        return server.config()
+                .clientTls()
+                .map(ClientTlsSettings::address)
+                .filter(address -> isTlsOnly() && !address.isWildcard())
+                .map(address -> new HostPort(address.host(), clients.port()))
+                .orElse(clients);
+    }
+
+    @Override
+    public @Nullable MemberRoute memberRoute(String host, String word) {
+        HostPort admin = new HostPort(host, server.config().admin().port());
+        return members == null
+                ? null
+                : new MemberRoute(
+                        URI.create("https://" + admin + MemberWords.PATH + "?name=" + word), members.sockets());
+    }
+
+    @Override
+    public boolean mayListSessions(List<Proof> caller) {
+        CallerAccess role = asSession(caller).role();
+        Set<String> words = server.config().fourLetterWords();
+        return role.isOperator(role.identities())
+                || (!role.isIsolated() && (words.contains("*") || words.contains("cons")));
     }
 
     @Override

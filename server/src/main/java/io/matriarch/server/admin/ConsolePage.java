@@ -8,6 +8,7 @@ import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.http.BlockingWork;
 import io.matriarch.server.http.HttpAnswer;
 import io.matriarch.server.http.HttpRequest;
+import io.matriarch.server.tls.MemberCertificates;
 import io.matriarch.wire.election.HostPort;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -32,10 +33,12 @@ final class ConsolePage {
     static final String LOOPBACK = "127.0.0.1";
 
     private final AdminSettings settings;
+    private final @Nullable MemberCertificates members;
     private volatile AdminPage.@Nullable Open page;
     private @Nullable CompletableFuture<ConsoleBackend> backend;
 
-    ConsolePage(AdminSettings settings) {
+    ConsolePage(AdminSettings settings, @Nullable MemberCertificates members) {
+        this.members = members;
         this.settings = settings;
     }
 
@@ -133,8 +136,7 @@ final class ConsolePage {
         return backend;
     }
 
-    private static CompletableFuture<ConsoleBackend> connect(
-            AskedServer server, AskedServer.Now now, ConsoleTickets tickets) {
+    private CompletableFuture<ConsoleBackend> connect(AskedServer server, AskedServer.Now now, ConsoleTickets tickets) {
         HostPort plain = now.clientAddress();
         int port = plain == null ? now.secureClientPort() : plain.port();
         if (port < 0) {
@@ -144,7 +146,7 @@ final class ConsolePage {
         return (now.config().clientTls().isPresent()
                         ? now.openConsolePort(tickets)
                         : CompletableFuture.completedFuture(-1))
-                .thenApply(privatePort -> new ConsoleBackend(server, here, tickets, privatePort));
+                .thenApply(privatePort -> new ConsoleBackend(server, here, tickets, privatePort, members));
     }
 
     private static CompletableFuture<HttpAnswer> forbidden(String reason) {

@@ -8,8 +8,10 @@ import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Id;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.HostPort;
+import java.net.URI;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
 /** The operations that the console needs beyond the client protocol. May be called from any thread. */
@@ -76,6 +78,28 @@ public interface PageServer {
     @Internal
     default @Nullable SessionRoute route(List<Proof> caller) {
         return null;
+    }
+
+    /** Returns the address under which the console lists this server. It differs from those of the other members. */
+    @Internal
+    default HostPort listedAddress() {
+        return clientAddress();
+    }
+
+    /** The request that runs a four-letter word on another member, and sockets that identify this server to it. */
+    @Internal
+    record MemberRoute(URI uri, SSLSocketFactory sockets) {}
+
+    /** Returns how to run {@code word} on the member at {@code host}, or null if members cannot identify each other. */
+    @Internal
+    default @Nullable MemberRoute memberRoute(String host, String word) {
+        return null;
+    }
+
+    /** Whether {@code caller} may see {@code cons} and {@code dump}, which {@link #answerWord} runs regardless of the whitelist. */
+    @Internal
+    default boolean mayListSessions(List<Proof> caller) {
+        return mayMonitor(caller);
     }
 
     /** Whether {@link #clientAddress} accepts only TLS. */

@@ -21,6 +21,7 @@ import io.matriarch.server.link.PortProtocols;
 import io.matriarch.server.link.Protocol;
 import io.matriarch.server.link.ReceiveBuffer;
 import io.matriarch.server.link.RemoteAddress;
+import io.matriarch.server.tls.ClientCertificates;
 import io.matriarch.server.tls.ClientTls;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Id;
@@ -40,6 +41,7 @@ import io.netty.util.ReferenceCountUtil;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -113,6 +115,8 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
 
     /** Set before the first input if this is a session of the built-in console on its private port. */
     ConsoleTickets.@Nullable Ticket ticket;
+
+    private ClientCertificates.@Nullable Presented presented;
 
     ClientLink(ClientPort port, PortProtocols protocols, Conduit conduit, String ip) {
         this.port = port;
@@ -442,7 +446,9 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
         phase = Phase.FRAMES;
         id = port.nextId(this);
         List<Id> identities = ticket == null ? port.identities(conduit) : ticket.identities();
-        long issuedSeconds = ticket == null ? PeerCertificate.issuedSeconds(certificate()) : ticket.issuedSeconds();
+        X509Certificate certificate = certificate();
+        presented = certificate == null ? null : port.certificates().connected(certificate, Instant.now());
+        long issuedSeconds = ticket == null ? PeerCertificate.issuedSeconds(certificate) : ticket.issuedSeconds();
         port.events().add(new Event.ClientLinkUp(id, ip, identities, issuedSeconds));
     }
 
@@ -492,6 +498,10 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
     @Override
     public void closed() {
         fail("closed by the client");
+        if (presented != null) {
+            port.certificates().disconnected(presented);
+            presented = null;
+        }
         port.left(this, id);
     }
 

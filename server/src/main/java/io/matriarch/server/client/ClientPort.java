@@ -37,6 +37,7 @@ import io.matriarch.server.metrics.MeasuredServer;
 import io.matriarch.server.metrics.Metrics;
 import io.matriarch.server.metrics.StatusSnapshot;
 import io.matriarch.server.sasl.ClientProofs;
+import io.matriarch.server.tls.ClientCertificates;
 import io.matriarch.server.tls.ClientTls;
 import io.matriarch.server.tls.TlsContext;
 import io.matriarch.wire.Bytes;
@@ -50,6 +51,7 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -86,6 +88,7 @@ public final class ClientPort {
     private final Transport transport;
     private @Nullable ClientSocket console;
     private final @Nullable ClientTls tls;
+    private final ClientCertificates certificates = new ClientCertificates(TlsContext.expiryNotice());
     private final boolean isUnified;
     private final boolean keepsEmptySubject;
     private long framesReceived;
@@ -197,6 +200,9 @@ public final class ClientPort {
                         RepeatedWarnings.ofClients(events),
                         metrics.security.handshakes(),
                         config.floods().sessionlessTimeoutMillis());
+        if (tls != null) {
+            certificates.measureIn(registry);
+        }
         transport.atEnd(() -> connections.copy().forEach(link -> link.conduit.close()));
         int backlog = config.clientPortListenBacklog();
         this.clear = new ClientSocket(
@@ -462,6 +468,10 @@ public final class ClientPort {
         return proofs;
     }
 
+    ClientCertificates certificates() {
+        return certificates;
+    }
+
     ClientMetrics metrics() {
         return metrics;
     }
@@ -574,8 +584,8 @@ public final class ClientPort {
     }
 
     /**
-     * Runs a four-letter word without arguments for a caller in this process. The whitelist applies. The caller is anonymous, but gets the
-     * {@linkplain FourLetterWords#listsClients lists of clients} in full, and must apply the isolation policy to them.
+     * Runs a four-letter word without arguments for a caller in this process. The whitelist applies as to an operator. The caller is
+     * anonymous, but gets the {@linkplain FourLetterWords#listsClients lists of clients} in full, and must decide who may see them.
      */
     @Internal
     public CompletableFuture<String> answerWord(String word) {
@@ -606,6 +616,17 @@ public final class ClientPort {
             @Override
             public List<Id> identities() {
                 return link == null ? List.of() : ClientPort.this.identities(link.conduit);
+            }
+
+            @Override
+            public boolean isOperator() {
+                return link == null || access().isOperator(identities());
+            }
+
+            @Override
+            public List<String> clientWarnings() {
+                CallerAccess role = access();
+                return certificates.warnings(Instant.now(), role::mayNameCertificate);
             }
 
             @Override

@@ -31,6 +31,9 @@ final class MonitorFields {
         if (family.name().equals(BuildMetrics.INFO)) {
             // Compat: Telegraf rejects the whole response if a key contains a date. zk_version has the same facts.
             return;
+        } else if (family.name().startsWith(Readings.CLIENT_CERTIFICATE)) {
+            // A subject is no valid part of a key either.
+            return;
         }
         for (Sample sample : family.samples()) {
             if (isLabelled) {

@@ -8,6 +8,10 @@ import org.jspecify.annotations.Nullable;
 
 /** A snapshot of all metrics of a server, which can be formatted for Prometheus, {@code mntr} or the admin port. */
 public final class Readings {
+    /** Starts the name of every metric whose label is a client's subject. */
+    @Internal
+    public static final String CLIENT_CERTIFICATE = "matriarch_client_certificate_";
+
     /** Ends the name of every metric whose label is a znode. */
     private static final String PER_NAMESPACE = "_per_namespace";
 
@@ -32,7 +36,7 @@ public final class Readings {
         this.isLabelled = isLabelled;
     }
 
-    /** Returns these readings for a caller. Only one that may monitor gets the metrics whose labels name znodes. */
+    /** Returns these readings for a caller. Only one that may monitor gets the metrics whose labels name znodes or clients. */
     @Internal
     public Readings forCaller(boolean mayMonitor) {
         return mayMonitor
@@ -40,7 +44,8 @@ public final class Readings {
                 : new Readings(
                         infoFields,
                         families.stream()
-                                .filter(family -> !family.name().endsWith(PER_NAMESPACE))
+                                .filter(family -> !family.name().endsWith(PER_NAMESPACE)
+                                        && !family.name().startsWith(CLIENT_CERTIFICATE))
                                 .toList(),
                         ofJvm,
                         isLabelled);

@@ -69,7 +69,7 @@ public final class CallerCertificates {
                 blocking);
     }
 
-    private static boolean isTrusted(TlsMaterial material, List<X509Certificate> chain) {
+    static boolean isTrusted(TlsMaterial material, List<X509Certificate> chain) {
         if (material.trusted().isEmpty()) {
             return false;
         }

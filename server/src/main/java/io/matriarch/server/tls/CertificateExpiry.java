@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The validity of the certificates that a port uses: the chains that it presents and the certificates that it trusts.
  *
- * <p>Certificates that clients present are not covered. In a trust store with more than 20 certificates, only the issuers of the server's
+ * <p>{@link ClientCertificates} covers those of clients. In a trust store with more than 20 certificates, only the issuers of the server's
  * chain are covered.
  */
 final class CertificateExpiry {

@@ -13,6 +13,7 @@ import io.matriarch.wire.election.HostPort;
 import io.netty.channel.Channel;
 import io.netty.util.AttributeKey;
 import java.security.cert.X509Certificate;
+import java.util.Collection;
 import java.util.List;
 import javax.security.auth.x500.X500Principal;
 import org.jspecify.annotations.Nullable;
@@ -141,13 +142,19 @@ public final class PeerAuthorization implements Gate {
                 : null;
     }
 
+    /** Whether the certificate is for the host of a member, or has an allowed subject. */
+    static boolean namesMember(X509Certificate certificate, Collection<String> hosts, List<X500Principal> allowed) {
+        return hosts.stream().anyMatch(CertificateNames.of(certificate)::include)
+                || allowed.contains(new X500Principal(PeerCertificate.identity(certificate)));
+    }
+
     private @Nullable String whyNotMember(X509Certificate certificate) {
         if (hasBackupSubject(certificate)) {
             return whyNotServer(certificate);
         }
         CertificateNames names = CertificateNames.of(certificate);
         String subject = PeerCertificate.identity(certificate);
-        return book.hosts().stream().anyMatch(names::include) || allowed.contains(new X500Principal(subject))
+        return namesMember(certificate, book.hosts(), allowed)
                 ? null
                 : "its certificate " + subject + " is for " + names
                         + ", which is not the host of a server line; add a server to the configuration or to"

@@ -109,6 +109,12 @@ public final class TlsContext {
         return new TlsContext(incoming, outgoing);
     }
 
+    /** Returns how long before a certificate expires the warning starts. */
+    @Internal
+    public static Duration expiryNotice() {
+        return Duration.ofDays(Integer.getInteger("matriarch.certificateWarnDays", 30));
+    }
+
     QuorumTls config() {
         return config;
     }

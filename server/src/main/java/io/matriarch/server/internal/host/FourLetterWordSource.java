@@ -19,6 +19,7 @@ import io.matriarch.server.metrics.Sizes;
 import io.matriarch.server.metrics.StatusSnapshot;
 import io.matriarch.wire.ServerId;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
@@ -110,7 +111,8 @@ final class FourLetterWordSource implements ClientPort.Answers {
 
     @Override
     public String standing(int clients) {
-        return peerCommand.of(core.status(), core.inspection(), clients, path -> false, !CallerAccess.isolates(config));
+        return peerCommand.of(
+                core.status(), core.inspection(), clients, path -> false, !CallerAccess.isolates(config), List.of());
     }
 
     @Override
@@ -125,7 +127,8 @@ final class FourLetterWordSource implements ClientPort.Answers {
                         ? access.entries(inspection).paths()
                         : AdminPort.visiblePaths(config, inspection.tree(), remote.getAddress(), caller.identities()))
                 .test(path);
-        return peerCommand.of(core.status(), inspection, clients, mayName, access.mayAdminister());
+        return peerCommand.of(
+                core.status(), inspection, clients, mayName, access.mayAdminister(), caller.clientWarnings());
     }
 
     @Override

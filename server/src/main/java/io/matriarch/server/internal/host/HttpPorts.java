@@ -16,6 +16,7 @@ import io.matriarch.server.link.Gate;
 import io.matriarch.server.metrics.Family;
 import io.matriarch.server.metrics.Metrics;
 import io.matriarch.server.tls.CallerCertificates;
+import io.matriarch.server.tls.MemberCertificates;
 import io.matriarch.server.tls.OperatorTls;
 import io.matriarch.server.tls.TlsContext;
 import io.matriarch.wire.election.HostPort;
@@ -48,7 +49,7 @@ public final class HttpPorts {
         CallerCertificates callers = CallerCertificates.of(config, keys.clients());
         this.config = config;
         this.http = http;
-        this.admin = new AdminPort(config.admin(), callers);
+        this.admin = new AdminPort(config.admin(), callers, MemberCertificates.of(config, keys.servers()));
         this.adminPort = http == null || !config.admin().isEnabled()
                 ? CompletableFuture.completedFuture(-1)
                 : openAdminPort(http, keys.admin(), callers);

@@ -19,6 +19,7 @@ import io.matriarch.server.metrics.ServerWarnings;
 import io.matriarch.server.tls.PeerAuthorization;
 import io.matriarch.wire.client.KeeperFlag;
 import io.matriarch.wire.election.HostPort;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,9 +55,12 @@ final class PeerCommand {
             @Nullable PeerInspection core,
             int clients,
             Predicate<String> mayName,
-            boolean mayQuote) {
+            boolean mayQuote,
+            List<String> clientWarnings) {
+        List<String> active = new ArrayList<>(warnings.active(mayName));
+        active.addAll(clientWarnings);
         if (config.isStandalone()) {
-            return "A standalone server has no ensemble.\n" + warningLines(mayName)
+            return "A standalone server has no ensemble.\n" + warningLines(active)
                     + treeSizes(core).entrySet().stream()
                             .map(size -> size.getKey() + ": " + size.getValue() + "\n")
                             .collect(Collectors.joining())
@@ -65,7 +69,7 @@ final class PeerCommand {
                             : "ensembleId: " + status.integrity().ensemble() + "\n")
                     + protectionLines() + overloadLines(core, mayQuote);
         } else if (status == null) {
-            return "This server has only just begun.\n" + warningLines(mayName);
+            return "This server has only just begun.\n" + warningLines(active);
         }
         FsyncLatencies.Latency latency = fsyncs.latency();
         PeerAnswer answer = new PeerAnswer(
@@ -108,7 +112,7 @@ final class PeerCommand {
         more.put("keeperFlags", keeper.flags().stream().map(KeeperFlag::label).toList());
         more.put("keeperReason", keeper.reason());
         more.putAll(treeSizes(core));
-        more.put("warnings", warnings.active(mayName));
+        more.put("warnings", active);
         more.put("advisories", PeerAuthorization.advisories(config));
         more.put("certificates", keys.fingerprints());
         more.put("isolation", CallerAccess.isolates(config));
@@ -157,9 +161,7 @@ final class PeerCommand {
                 .collect(Collectors.joining());
     }
 
-    private String warningLines(Predicate<String> mayName) {
-        return warnings.active(mayName).stream()
-                .map(warning -> "WARNING: " + warning + "\n")
-                .collect(Collectors.joining());
+    private static String warningLines(List<String> active) {
+        return active.stream().map(warning -> "WARNING: " + warning + "\n").collect(Collectors.joining());
     }
 }

@@ -22,17 +22,13 @@ import org.slf4j.LoggerFactory;
  * It has its own thread, because reading a file can block.
  */
 public final class TlsMonitor {
-    /** System property: how many days before a certificate expires the warning starts. */
-    static final String NOTICE_PROPERTY = "matriarch.certificateWarnDays";
-
     private static final Logger LOG = LoggerFactory.getLogger(TlsMonitor.class);
-    private static final int DEFAULT_NOTICE_DAYS = 30;
     private static final int INTERVAL_SECONDS = 2;
     private static final Duration REMINDER = Duration.ofDays(1);
 
     private final ServerId self;
     private final TlsKeys keys;
-    private final Duration notice = Duration.ofDays(Integer.getInteger(NOTICE_PROPERTY, DEFAULT_NOTICE_DAYS));
+    private final Duration notice = TlsContext.expiryNotice();
     private List<String> logged = List.of();
     private Instant remindedAt = Instant.now();
 

@@ -105,6 +105,16 @@ public final class CallerAccess {
         return mayAdminister() || role == Role.MONITOR;
     }
 
+    /** Whether the policy lets the caller learn that a client with this certificate subject is connected. */
+    public boolean mayNameCertificate(String subject) {
+        return mayMonitor() || identities.contains(new Id("x509", subject));
+    }
+
+    /** Whether the caller, who has {@code proven} identities, is an administrator or a monitor, or without isolation the superuser. */
+    public boolean isOperator(List<Id> proven) {
+        return isIsolated() ? mayMonitor() : proven.stream().anyMatch(id -> "super".equals(id.scheme()));
+    }
+
     public String address() {
         return address;
     }

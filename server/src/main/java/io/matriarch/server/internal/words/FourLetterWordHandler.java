@@ -64,7 +64,7 @@ final class FourLetterWordHandler {
             return;
         }
         CallerAccess access = caller.access();
-        String refusal = words.refusal(word, access);
+        String refusal = words.refusal(word, access, caller::isOperator);
         String change = FourLetterWords.CHANGES.get(word);
         if (change != null) {
             boolean canRun = word.equals(TraceMaskCommand.NAME)

@@ -99,13 +99,16 @@ public final class FourLetterWords {
 
     /** Returns the error response if the whitelist or the isolation policy denies {@code word}, or else null. */
     @Nullable
-    String refusal(String word, CallerAccess caller) {
+    String refusal(String word, CallerAccess caller, BooleanSupplier isOperator) {
         // Clients recognize the start of these texts.
         String denied = word + " is not executed because the caller";
         if (caller.isRevoked()) {
             return denied + "'s credentials are revoked.\n";
         }
-        String refusal = refusal(word);
+        // Deviation: the whitelist exists because words are anonymous. An operator gets these two on the admin port
+        // anyway.
+        boolean isExempt = (word.equals("cons") || word.equals("dump")) && isOperator.getAsBoolean();
+        String refusal = isExempt ? null : refusal(word);
         if (refusal == null && CHANGES.containsKey(word) && !caller.mayAdminister()) {
             return denied
                     + " is not an administrator. Present an administrator's certificate, or use the admin port.\n";

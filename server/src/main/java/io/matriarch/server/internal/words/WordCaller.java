@@ -20,6 +20,16 @@ public interface WordCaller {
     /** Returns the caller's role under the current isolation policy. */
     CallerAccess access();
 
+    /** Whether the caller may list the sessions regardless of the whitelist, as it may on the admin port. */
+    default boolean isOperator() {
+        return false;
+    }
+
+    /** Returns the warnings about those connected clients that the caller may learn of. */
+    default List<String> clientWarnings() {
+        return List.of();
+    }
+
     /** Sends the response and closes the connection. */
     default void respond(String text) {
         respondEncoded(Bytes.utf8(text));
