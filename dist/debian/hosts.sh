@@ -30,7 +30,7 @@ check() {
         echo "FAILED  $kind: $1"
         cat "$work/out"
         [ -p "${DEBUG_PIPE:-}" ] || exit 1
-        while read -r -t 900 line <> "$DEBUG_PIPE" || exit 1; [ "$line" != retry ]; do eval "$line" || true; done
+        while read -r -t 900 -u 7 line || exit 1; [ "$line" != retry ]; do eval "$line" || true; done 7<> "$DEBUG_PIPE"
     done
     echo "ok      $kind: $1 ($((SECONDS - started)) s)"
 }

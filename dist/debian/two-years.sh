@@ -93,8 +93,8 @@ step "without --yes, an upgrade restarts nothing" \
 step "the servers are upgraded" '(umask 027 && matriarch deploy --yes) && on_servers matriarch version | grep -c "^$(matriarch version |
     head -n 1 | cut -d" " -f1,2) " | grep -x 3'
 step "the heap changes" 'describe heap \"300m\" && matriarch deploy --yes && have_option -Xmx300m'
-step "an invalid setting restarts nothing" 'processes > before && describe settings [\"snapCount=many\"] &&
-    fails_with snapCount matriarch deploy --yes && processes | cmp - before && describe settings []'
+step "an invalid setting restarts nothing" 'processes > before && describe settings [\"tickTime=often\"] &&
+    fails_with tickTime matriarch deploy --yes && processes | cmp - before && describe settings []'
 step "a server that does not start is rolled back" 'describe jvmOptions [\"-XX:+NoSuchOption\"] &&
     fails_with "serving with its former state" matriarch deploy --yes && [ "$(processes | grep -cFxf before)" = 2 ] &&
     on_servers "! sudo grep NoSuchOption /etc/default/matriarch" && describe jvmOptions []'
