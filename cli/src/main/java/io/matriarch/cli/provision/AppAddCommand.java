@@ -18,6 +18,7 @@ import io.matriarch.core.isolation.IsolationRule.Revocation;
 import io.matriarch.wire.Id;
 import io.matriarch.wire.text.ShellWords;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import org.apache.zookeeper.KeeperException;
@@ -45,7 +46,10 @@ import picocli.CommandLine.Parameters;
             "  matriarch app add ann --role admin"
         })
 final class AppAddCommand extends DirectoryCommand.Only {
-    @Parameters(paramLabel = "NAME", description = "The application's name. Its identity is x509:CN=NAME.")
+    @Parameters(
+            paramLabel = "NAME",
+            description =
+                    "The application's name. Its identity is x509:CN=NAME, or the subject of the certificate that you provide.")
     private String name = "";
 
     @Option(names = "--path", paramLabel = "ZNODE", description = "The root of its subtree (default: /NAME).")
@@ -98,6 +102,13 @@ final class AppAddCommand extends DirectoryCommand.Only {
         EnsembleDirectory directory = ensemble.directory();
         // Invalid arguments fail before a server is contacted.
         directory.inventory().requireRoomFor(wanted(directory));
+        boolean isCompanyCa = directory.inventory().blueprint().companyCa();
+        if (isCompanyCa && wantsNewKey) {
+            throw new OperationException("your CA issues the keys. Replace "
+                    + directory.of(wanted(directory)).resolve("client.pem") + ". When all clients use it, run: "
+                    + command("app revoke " + name + " --older", directory.root()));
+        }
+        new AppCredentials(directory, wanted(directory)).check();
         ensemble.administer(update -> liveRules = update.draft().rulesOf(name));
         App app = wanted(directory);
         Enforcement enforcement = Enforcement.of(ensemble, runner);
@@ -112,8 +123,11 @@ final class AppAddCommand extends DirectoryCommand.Only {
         if (directory.inventory().blueprint().tls()) {
             if (liveRules.contains(new Revocation(Revocation.ALL, credentials.identity()))) {
                 throw new OperationException(
-                        "the line 'revoked all x509:CN=" + name + "' in " + IsolationPolicy.PATH
+                        "the line 'revoked all x509:" + credentials.identity().id() + "' in " + IsolationPolicy.PATH
                                 + " would also refuse a new certificate. Remove it in the administrator's shell, or choose another name.");
+            }
+            if (isCompanyCa) {
+                requireUnrevoked(credentials);
             }
         } else if (isReplaced && enforcement.enforcing().isEmpty()) {
             throw new OperationException("a new password could not use the znodes of the old one, because no server"
@@ -142,6 +156,18 @@ final class AppAddCommand extends DirectoryCommand.Only {
                     + command("app revoke " + name + " --older", directory.root()));
         }
         enforcement.warnIfIgnored(runner);
+    }
+
+    private void requireUnrevoked(AppCredentials provided) throws OperationException, IOException {
+        for (IsolationRule rule : liveRules) {
+            if (rule instanceof Revocation revocation
+                    && rule.identity().equals(provided.identity())
+                    && provided.issuedSeconds() <= revocation.upToSeconds()) {
+                throw new OperationException("the certificate in apps/" + name
+                        + "/client.pem is revoked. Replace it with one whose validity starts after "
+                        + Instant.ofEpochSecond(revocation.upToSeconds()) + ".");
+            }
+        }
     }
 
     private boolean hasLimits() {

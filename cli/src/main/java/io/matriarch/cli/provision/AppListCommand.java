@@ -7,6 +7,7 @@ import io.matriarch.admin.member.OperationException;
 import io.matriarch.admin.member.StepRunner;
 import io.matriarch.cli.provision.directory.App;
 import io.matriarch.cli.provision.directory.App.Share;
+import io.matriarch.cli.provision.directory.AppCredentials;
 import io.matriarch.cli.provision.directory.EnsembleDirectory;
 import io.matriarch.cli.terminal.Table;
 import io.matriarch.core.isolation.IsolationRule;
@@ -47,6 +48,7 @@ final class AppListCommand extends DirectoryCommand.Only {
     private boolean isJson;
 
     private final Map<String, Shares.@Nullable Usage> usages = new HashMap<>();
+    private final Map<String, String> subjects = new HashMap<>();
     private final SortedSet<String> otherNames = new TreeSet<>();
 
     @Override
@@ -58,10 +60,15 @@ final class AppListCommand extends DirectoryCommand.Only {
     void execute(ManagedEnsemble ensemble, StepRunner runner)
             throws OperationException, IOException, InterruptedException {
 
-        // The first round creates missing quotas, and the second reads them.
-        ensemble.administer(PolicyUpdate.Change.NONE);
         ensemble.administer(update -> {
             for (App app : ensemble.inventory().apps()) {
+                if (ensemble.inventory().blueprint().tls()) {
+                    subjects.put(
+                            app.name(),
+                            new AppCredentials(ensemble.directory(), app)
+                                    .identity()
+                                    .id());
+                }
                 usages.put(
                         app.name(), app.path() == null ? null : update.shares().usage(app.path()));
             }
@@ -133,7 +140,7 @@ final class AppListCommand extends DirectoryCommand.Only {
                     .put("maxZnodes", limit(app.share().maxZnodes()))
                     .put("bytes", used(app, Shares.Usage::bytes))
                     .put("maxBytes", limit(app.share().maxBytes()))
-                    .put("clients", clients.count(app.name()))
+                    .put("clients", clients.count(app.name(), subjects.get(app.name())))
                     .put("revoked", app.revoked())
                     .putArray("grants");
             grants(app)
@@ -159,7 +166,7 @@ final class AppListCommand extends DirectoryCommand.Only {
                 "bytes",
                 column.apply(app -> ofLimit(
                         used(app, Shares.Usage::bytes), app.share().maxBytes(), n -> Sizes.scaled((double) n, "B"))));
-        table.numbers("clients", column.apply(app -> clients.count(app.name()) + partial));
+        table.numbers("clients", column.apply(app -> clients.count(app.name(), subjects.get(app.name())) + partial));
         table.text("state", column.apply(app -> app.revoked() ? "revoked" : "active"));
         table.text("grants", column.apply(app -> grants(app).entrySet().stream()
                 .map(grant -> grant.getKey() + " (" + grant.getValue() + ")")

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.admin.member.OperationException;
 import io.matriarch.admin.member.StepRunner;
 import io.matriarch.cli.provision.directory.Certificates;
+import io.matriarch.cli.provision.directory.CompanyCertificates;
 import io.matriarch.cli.provision.directory.EnsembleDirectory;
 import io.matriarch.cli.provision.directory.Inventory.Rotation;
 import io.matriarch.cli.provision.directory.Inventory.Server;
@@ -46,7 +47,16 @@ public final class CertsCommand extends ProvisionCommand.Group {
         return new Certificates(ensemble.directory());
     }
 
-    private static String handOut(EnsembleDirectory directory) {
+    /** Refuses a command that would issue certificates in a directory whose user provides them. */
+    private static void requireAuthority(ManagedEnsemble ensemble, String files) throws OperationException {
+        if (ensemble.inventory().blueprint().companyCa()) {
+            Path root = ensemble.directory().root();
+            throw new OperationException(root + " was created with --company-ca, and issues no certificates. " + files
+                    + ProvisionCommand.command("deploy", root));
+        }
+    }
+
+    static String handOut(EnsembleDirectory directory) {
         return "Copy these directories to where they are used, and restart their clients:\n"
                 + Stream.concat(
                                 directory.inventory().blueprint().backup() == null
@@ -88,6 +98,11 @@ public final class CertsCommand extends ProvisionCommand.Group {
 
             Certificates issued = certificates(ensemble);
             Path root = ensemble.directory().root();
+            boolean isCompanyCa = ensemble.inventory().blueprint().companyCa();
+            Set<String> problems = new LinkedHashSet<>(new CompanyCertificates(ensemble.directory()).problems());
+            if (!problems.isEmpty() && !ensemble.inventory().founded()) {
+                throw new OperationException(CompanyCertificates.describe(List.copyOf(problems)));
+            }
             List<IssuedCertificate> all = new ArrayList<>(issued.serverAuthorities());
             all.addAll(issued.clientAuthorities());
             Instant soon = Instant.now()
@@ -96,7 +111,6 @@ public final class CertsCommand extends ProvisionCommand.Group {
                             ensemble.inventory().blueprint().validMillis() / 3));
             String remedy = all.get(0).expiry().isBefore(soon) ? "certs rotate" : "certs renew";
             all.addAll(issued.ofClients());
-            Set<String> problems = new LinkedHashSet<>();
             LoadedCertificates loaded = new LoadedCertificates(ensemble.directory(), ensemble.network());
             for (Server server : ensemble.inventory().members()) {
                 all.add(issued.of(server));
@@ -114,7 +128,10 @@ public final class CertsCommand extends ProvisionCommand.Group {
             }
             all.sort(Comparator.comparing(IssuedCertificate::file));
             if (all.stream().anyMatch(each -> each.expiry().isBefore(soon))) {
-                problems.add("Certificates have expired or expire soon. Run: " + command(remedy, root));
+                problems.add("Certificates have expired or expire soon. "
+                        + (isCompanyCa
+                                ? "Replace their files, and run: " + command("deploy", root)
+                                : "Run: " + command(remedy, root)));
             }
             if (ensemble.inventory().rotation() != Rotation.NONE) {
                 problems.add("A rotation is unfinished. Run: " + command("certs rotate", root));
@@ -180,6 +197,14 @@ public final class CertsCommand extends ProvisionCommand.Group {
                 throws OperationException, IOException, InterruptedException {
 
             Certificates issued = certificates(ensemble);
+            requireAuthority(ensemble, "Replace the PEM files with new ones that have the same subjects, and run: ");
+            if (issued.lacksOldAuthority() && ensemble.inventory().rotation() != Rotation.SERVERS_ISSUED) {
+                throw new OperationException(
+                        "the servers' certificates come from a lost authority. Give the clients their new files, and run: "
+                                + command(
+                                        "certs rotate --finish",
+                                        ensemble.directory().root()));
+            }
             transport.applyTo(ensemble.directory());
             ensemble.refresh();
             issued.renew();
@@ -220,6 +245,10 @@ public final class CertsCommand extends ProvisionCommand.Group {
 
             Certificates issued = certificates(ensemble);
             Path root = ensemble.directory().root();
+            requireAuthority(
+                    ensemble,
+                    "Add the new CA to the files in authority, then replace the key stores, and then remove the old CA."
+                            + " After each step, give the clients their files, and run: ");
             Rotation stage = ensemble.inventory().rotation();
             if (finishes
                     && (stage == Rotation.TRUSTED

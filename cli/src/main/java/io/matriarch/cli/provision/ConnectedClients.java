@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The client connections of all members, as their admin ports report them.
@@ -40,10 +41,10 @@ record ConnectedClients(List<JsonNode> connections, List<String> failures) {
     }
 
     /** Counts the connections of an application. Anyone can claim a digest name, so that name counts only without a certificate. */
-    long count(String name) {
+    long count(String name, @Nullable String subject) {
         return connections.stream()
                 .filter(each -> each.has("certificate_subject")
-                        ? each.path("certificate_subject").asText().equals("CN=" + name)
+                        ? each.path("certificate_subject").asText().equals(subject)
                         : each.path("identities").valueStream().anyMatch(id -> id.asText()
                                 .equals("digest:" + name)))
                 .count();

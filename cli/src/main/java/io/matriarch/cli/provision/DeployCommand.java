@@ -3,6 +3,7 @@ package io.matriarch.cli.provision;
 import io.matriarch.admin.member.OperationException;
 import io.matriarch.admin.member.StepRunner;
 import io.matriarch.cli.option.TimeSpan;
+import io.matriarch.cli.provision.directory.CompanyCertificates;
 import io.matriarch.cli.provision.directory.EnsembleDirectory;
 import io.matriarch.cli.provision.directory.PrivateFiles;
 import io.matriarch.cli.terminal.AnsiStyle;
@@ -113,6 +114,9 @@ public final class DeployCommand extends DirectoryCommand.Only {
             throws OperationException, IOException, InterruptedException {
         try {
             transport.applyTo(ensemble.directory());
+            if (!pulls) {
+                new CompanyCertificates(ensemble.directory()).requireForDeploy();
+            }
             if (ensemble.hosts().isManual()) {
                 deployManually(ensemble, runner);
             } else if (pulls) {

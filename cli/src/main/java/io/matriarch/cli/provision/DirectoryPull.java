@@ -106,7 +106,16 @@ final class DirectoryPull {
             for (String name : HostFiles.CERTIFICATES) {
                 String text = host.getValue().files().get(name);
                 if (text != null) {
-                    PrivateFiles.write(directory.of(host.getKey()).resolve(name), text);
+                    Path file = directory.of(host.getKey()).resolve(name);
+                    String provided =
+                            ensemble.inventory().blueprint().companyCa() ? PrivateFiles.readIfPresent(file) : null;
+                    if (provided != null && !provided.equals(text) && provided.contains("PRIVATE KEY")) {
+                        Path kept =
+                                Path.of(file + ".before-pull-" + Instant.now().getEpochSecond());
+                        Files.move(file, kept);
+                        output.accept("The host has another key. Yours is in " + kept + ".");
+                    }
+                    PrivateFiles.write(file, text);
                 }
             }
             all = all.withAll(host.getValue().revisions());

@@ -1,14 +1,19 @@
 package io.matriarch.cli.provision;
 
+import io.matriarch.admin.connection.TimeLimit;
+import io.matriarch.admin.member.OperationException;
+import io.matriarch.admin.member.StepRunner;
 import io.matriarch.cli.option.TimeSpan;
 import io.matriarch.cli.provision.directory.BackupHost;
 import io.matriarch.cli.provision.directory.Blueprint;
+import io.matriarch.cli.provision.directory.CompanyCertificates;
 import io.matriarch.cli.provision.directory.EnsembleDirectory;
 import io.matriarch.cli.provision.directory.HostNames;
 import io.matriarch.cli.provision.directory.Inventory;
 import io.matriarch.wire.text.ShellWords;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,7 +32,7 @@ import picocli.CommandLine.Parameters;
             "Write the configuration and certificates of a new ensemble.%n",
             "The command creates one directory for each host, and contexts for the administrator and the"
                     + " backup. Every port requires a certificate, and applications are isolated from each other."
-                    + " It contacts no host and overwrites no file. Loopback"
+                    + " It overwrites no file, and contacts hosts only with --from. Loopback"
                     + " addresses give an ensemble on this machine, with its data in DIR/local.%n",
             ProvisionCommand.EXIT_CODES
         },
@@ -36,6 +41,10 @@ import picocli.CommandLine.Parameters;
             "  matriarch init zk1.example.com zk2.example.com zk3.example.com",
             "  matriarch init --set dataLogDir=/mnt/log 10.0.0.1 10.0.0.2 10.0.0.3",
             "  matriarch init 127.0.0.1 127.0.0.2 127.0.0.3",
+            "  matriarch init --company-ca zk1.example.com zk2.example.com zk3.example.com",
+            "  matriarch init --from zk1.example.com",
+            "%ninit --from HOST replaces a lost directory. It logs in to the hosts, reads their description,"
+                    + " and starts a rotation to new authorities. No server restarts. Repeat it after an interruption.",
             "%ninit --prefix DIR keeps all files in one directory of the login user, without root or"
                     + " systemd. init --plaintext omits TLS, and uses port 2181. The administrator and the"
                     + " applications then have passwords, and anonymous clients can create znodes below /."
@@ -43,7 +52,7 @@ import picocli.CommandLine.Parameters;
 public final class InitCommand extends ProvisionCommand {
     @Parameters(
             paramLabel = "HOST",
-            arity = "1..*",
+            arity = "0..*",
             description = "The name or IP address by which servers and clients reach each host.")
     private List<String> hosts = List.of();
 
@@ -123,8 +132,65 @@ public final class InitCommand extends ProvisionCommand {
             description = "The lifetime of certificates (default: ${DEFAULT-VALUE}). Authorities last ten years.")
     private long validMillis;
 
+    @Option(names = "--company-ca", description = "Create no authority. You provide the certificates from your own CA.")
+    private boolean isCompanyCa;
+
+    @Option(
+            names = "--from",
+            paramLabel = "HOST",
+            description = "Replace a lost directory, starting from this host of the ensemble.")
+    private @Nullable String from;
+
+    @Option(
+            names = "--ssh",
+            paramLabel = "COMMAND",
+            description = "With --from, the login command, such as 'ssh -l ops' (default: ssh).")
+    private @Nullable String ssh;
+
+    private void recover(String host) throws OperationException, IOException, InterruptedException {
+        if (!hosts.isEmpty()
+                || Stream.of(
+                                "--plaintext",
+                                "--client-port",
+                                "--quorum-port",
+                                "--election-port",
+                                "--admin-port",
+                                "--data-dir",
+                                "--alt-name",
+                                "--set",
+                                "--heap",
+                                "--valid-for",
+                                "--company-ca",
+                                "--backup")
+                        .anyMatch(this::hasOption)) {
+            throw new IllegalArgumentException(
+                    "--from reads the description from the hosts; combine it only with --ssh, --prefix and --dir");
+        } else if (ssh != null && (ssh.isBlank() || ssh.equals(Inventory.Transport.NONE))) {
+            throw new IllegalArgumentException("--from needs access to the hosts; name a login command with --ssh");
+        } else if (prefix == null && HostNames.isLoopback(host)) {
+            throw new IllegalArgumentException(
+                    "servers on this machine need their --prefix, such as '/path/ensemble/local/{host}'");
+        }
+        StepRunner runner =
+                new StepRunner(TimeLimit.after(Duration.ofMinutes(10).toMillis()), this::report);
+        Inventory.Transport transport = ssh == null ? Inventory.Transport.DEFAULT : new Inventory.Transport(ssh, null);
+        new DirectoryRecovery(root, new HostSurvey(transport, prefix, runner), runner, this::print).run(host);
+    }
+
     @Override
-    void execute() throws IOException {
+    void execute() throws OperationException, IOException, InterruptedException {
+        if (from != null) {
+            recover(HostNames.parse(from));
+            return;
+        } else if (hosts.isEmpty()) {
+            throw new IllegalArgumentException("Missing required parameter: 'HOST'");
+        } else if (ssh != null) {
+            throw new IllegalArgumentException(
+                    "--ssh needs --from. For a new ensemble, pass it to 'matriarch deploy'.");
+        } else if (isCompanyCa && (isPlaintext || hasOption("--valid-for"))) {
+            throw new IllegalArgumentException(
+                    "--company-ca contradicts --plaintext and --valid-for; omit one of them");
+        }
         List<String> names = hosts.stream().map(HostNames::parse).toList();
         boolean isLocal = names.stream().allMatch(HostNames::isLoopback);
         if (isLocal && Stream.of(prefix, dataDir).anyMatch(path -> path != null && !path.contains("{host}"))) {
@@ -146,7 +212,7 @@ public final class InitCommand extends ProvisionCommand {
                 heap,
                 List.of(),
                 validMillis,
-                false,
+                isCompanyCa,
                 backupHost == null ? null : new BackupHost(backupHost, null, null, BackupHost.DEFAULT_METRICS_PORT));
         EnsembleDirectory.create(root, Inventory.of(blueprint.withIsolation(), names))
                 .forEach(warning -> report("Warning: " + warning));
@@ -154,6 +220,12 @@ public final class InitCommand extends ProvisionCommand {
             report("Warning: an ensemble needs three servers to survive the failure of one.");
         }
         printSummary(blueprint, names.size());
+        if (isCompanyCa) {
+            try (EnsembleDirectory directory = EnsembleDirectory.openToRead(root)) {
+                print("\nBefore deploy, "
+                        + CompanyCertificates.describe(new CompanyCertificates(directory).problems()));
+            }
+        }
         printSteps(isLocal);
     }
 
@@ -164,7 +236,9 @@ public final class InitCommand extends ProvisionCommand {
         print("  hosts/HOST     the files for each host, with a setup script");
         print("  admin          the administrator's context");
         print("  backup         the context for matriarch backup");
-        if (!isPlaintext) {
+        if (isCompanyCa) {
+            print("  authority      the certificates of your CAs");
+        } else if (!isPlaintext) {
             print("  authority      the CA keys, which never go to a host");
         }
         print("\nOpen these TCP ports on each host"

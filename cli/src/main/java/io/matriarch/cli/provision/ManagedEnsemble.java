@@ -9,6 +9,7 @@ import io.matriarch.admin.member.OperationException;
 import io.matriarch.admin.member.StepRunner;
 import io.matriarch.cli.contact.Context;
 import io.matriarch.cli.provision.directory.Blueprint;
+import io.matriarch.cli.provision.directory.Certificates;
 import io.matriarch.cli.provision.directory.EnsembleDirectory;
 import io.matriarch.cli.provision.directory.Inventory;
 import io.matriarch.cli.provision.directory.Inventory.Server;
@@ -129,6 +130,10 @@ final class ManagedEnsemble {
     private Map<Server, HostState> inspect(List<Server> servers)
             throws OperationException, IOException, InterruptedException {
         Map<Server, HostState> states = hosts.isManual() ? Map.of() : hosts.inspect(servers);
+        for (Map.Entry<Server, HostState> host : states.entrySet()) {
+            new Certificates(directory)
+                    .requireOwnKeys(host.getKey().host(), host.getValue().files());
+        }
         List<Server> ahead = hostsAhead(states);
         if (!ahead.isEmpty()) {
             throw new OperationException(
@@ -180,7 +185,9 @@ final class ManagedEnsemble {
                 Configuration.parse(new String(client.getConfig(false, new Stat()), StandardCharsets.UTF_8));
         // Only the superuser passes the ACL check of this znode. The version then fails, so nothing changes.
         try {
-            client.setACL(ZooDefs.CONFIG_NODE, ZooDefs.Ids.READ_ACL_UNSAFE, Integer.MIN_VALUE);
+            if (!directory.isReadOnly()) {
+                client.setACL(ZooDefs.CONFIG_NODE, ZooDefs.Ids.READ_ACL_UNSAFE, Integer.MIN_VALUE);
+            }
         } catch (KeeperException.BadVersionException expected) {
             // This is the directory's own ensemble.
         }

@@ -7,6 +7,7 @@ import io.matriarch.admin.member.OperationException;
 import io.matriarch.admin.member.StepRunner;
 import io.matriarch.cli.contact.ConnectionOptions;
 import io.matriarch.cli.contact.Context;
+import io.matriarch.cli.provision.directory.CompanyCertificates;
 import io.matriarch.cli.provision.directory.EnsembleDirectory;
 import io.matriarch.cli.provision.directory.HostNames;
 import io.matriarch.cli.provision.directory.Inventory.Role;
@@ -57,6 +58,9 @@ abstract class MemberChangeCommand extends DirectoryCommand {
         EnsembleDirectory directory = ensemble.directory();
         String joining = joining();
         String host = joining == null ? null : HostNames.parse(joining);
+        if (host != null) {
+            new CompanyCertificates(directory).requireForHost(host);
+        }
         transport.applyTo(directory);
         ensemble.refresh();
         MemberChange change = new MemberChange(

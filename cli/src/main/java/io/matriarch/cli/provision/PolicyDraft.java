@@ -10,6 +10,7 @@ import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Id;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -27,6 +28,10 @@ final class PolicyDraft {
     private static final long UNKNOWN = Long.MAX_VALUE;
 
     private final boolean isTls;
+
+    /** The names by subject if the user provides the certificates, or else null. */
+    private final @Nullable Map<String, String> providedNames;
+
     private final List<String> lines = new ArrayList<>();
     private final long storedRevision;
 
@@ -37,6 +42,11 @@ final class PolicyDraft {
 
     /** @param text the znode's data, or null if there is no znode */
     PolicyDraft(@Nullable String text, boolean isTls) {
+        this(text, isTls, null);
+    }
+
+    PolicyDraft(@Nullable String text, boolean isTls, @Nullable Map<String, String> providedNames) {
+        this.providedNames = providedNames;
         this.isTls = isTls;
         long revision = text == null ? 0 : UNKNOWN;
         for (String line : text == null ? List.<String>of() : text.lines().toList()) {
@@ -90,6 +100,9 @@ final class PolicyDraft {
     /** Returns the name in a certificate or a password of this ensemble, or null if the identity has another form. */
     @Nullable
     String nameOf(Id identity) {
+        if (providedNames != null) {
+            return identity.scheme().equals("x509") ? providedNames.get(identity.id()) : null;
+        }
         String text = identity.scheme() + ":" + identity.id();
         String form = isTls ? "x509:CN=([^,]+)" : "digest:([^:]+):.*";
         return text.matches(form) ? text.replaceFirst(form, "$1") : null;

@@ -3,6 +3,7 @@ package io.matriarch.cli.provision;
 import io.matriarch.admin.member.OperationException;
 import io.matriarch.cli.provision.directory.App;
 import io.matriarch.cli.provision.directory.AppCredentials;
+import io.matriarch.cli.provision.directory.CompanyCertificates;
 import io.matriarch.cli.provision.directory.EnsembleDirectory;
 import io.matriarch.cli.provision.directory.Inventory;
 import io.matriarch.core.isolation.IsolationPolicy;
@@ -62,7 +63,10 @@ final class PolicyUpdate {
         this.stat = client.exists(IsolationPolicy.PATH, false);
         byte[] data = stat == null ? null : client.getData(IsolationPolicy.PATH, false, stat);
         this.stored = stat == null ? null : data == null ? "" : new String(data, StandardCharsets.UTF_8);
-        this.draft = new PolicyDraft(stored, inventory.blueprint().tls());
+        this.draft = new PolicyDraft(
+                stored,
+                inventory.blueprint().tls(),
+                inventory.blueprint().companyCa() ? new CompanyCertificates(directory).namesBySubject() : null);
     }
 
     PolicyDraft draft() {
@@ -82,9 +86,11 @@ final class PolicyUpdate {
         inventory = inventory.with(app);
     }
 
-    /** Applies {@code change}, and returns the inventory that matches the ensemble. */
+    /** Applies {@code change}, and returns the inventory that matches the ensemble. With a read-only directory, it writes nothing. */
     Inventory run(Change change) throws KeeperException, OperationException, IOException, InterruptedException {
-        subtrees.protectRoot(inventory.blueprint().tls());
+        if (!directory.isReadOnly()) {
+            subtrees.protectRoot(inventory.blueprint().tls());
+        }
         draft.restore(inventory.apps(), inventory.policyRevision());
         for (App app : inventory.apps()) {
             // Format 1 has recorded no rules.
@@ -96,7 +102,9 @@ final class PolicyUpdate {
         long revision = draft.revision(System.currentTimeMillis());
         String text = draft.text(revision);
         try {
-            store(text);
+            if (!directory.isReadOnly()) {
+                store(text);
+            }
             IsolationPolicy policy = draft.policy();
             for (App app : inventory.apps()) {
                 record(aligned(app, policy));
@@ -132,7 +140,9 @@ final class PolicyUpdate {
         AppCredentials own = new AppCredentials(directory, app);
         boolean isRevoked = app.revoked() || policy.isRevoked(List.of(own.identity()), own.issuedSeconds());
         App.Share share = app.share();
-        if (app.path() != null) {
+        if (app.path() != null && directory.isReadOnly()) {
+            share = shares.live(app.path(), share);
+        } else if (app.path() != null) {
             if (!isRevoked) {
                 subtrees.createIfMissing(app.path(), own.identity());
             }

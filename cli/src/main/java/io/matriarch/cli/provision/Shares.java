@@ -52,6 +52,12 @@ final class Shares {
         return recorded;
     }
 
+    /** Returns the limits that the ensemble has, or {@code recorded} if it has no quota. */
+    Share live(String path, Share recorded) throws KeeperException, InterruptedException {
+        Quota live = read(path);
+        return live == null ? recorded : live.share();
+    }
+
     /** Changes the limits that are not null. */
     void change(String path, Share recorded, @Nullable Long maxZnodes, @Nullable Long maxBytes)
             throws KeeperException, OperationException, InterruptedException {

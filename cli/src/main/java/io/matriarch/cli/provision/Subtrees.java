@@ -1,7 +1,9 @@
 package io.matriarch.cli.provision;
 
 import io.matriarch.admin.member.OperationException;
+import io.matriarch.core.isolation.IsolationRule;
 import io.matriarch.wire.text.ShellWords;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.apache.zookeeper.CreateMode;
@@ -36,6 +38,33 @@ final class Subtrees {
                         0);
             }
         }
+    }
+
+    /** Finds the subtrees that {@link #createIfMissing} has given to a certificate, below the parents that it has created. */
+    List<IsolationRule.Owner> owners() throws KeeperException, InterruptedException {
+        List<IsolationRule.Owner> owners = new ArrayList<>();
+        List<String> parents = new ArrayList<>(List.of(""));
+        for (int i = 0; i < parents.size(); i++) {
+            for (String child : client.getChildren(i == 0 ? "/" : parents.get(i), false)) {
+                String path = parents.get(i) + "/" + child;
+                try {
+                    List<ACL> acl = client.getACL(path, new Stat());
+                    Id first = acl.get(0).getId();
+                    if (acl.equals(readable()) && !path.equals("/zookeeper")) {
+                        parents.add(path);
+                    } else if (acl.size() == 1
+                            && acl.get(0).getPerms() == ZooDefs.Perms.ALL
+                            && first.getScheme().equals("x509")
+                            && !first.equals(admin)) {
+                        owners.add(new IsolationRule.Owner(
+                                path, new io.matriarch.wire.Id(first.getScheme(), first.getId())));
+                    }
+                } catch (KeeperException.NoNodeException deleted) {
+                    // It was no application's subtree.
+                }
+            }
+        }
+        return owners;
     }
 
     /** Refuses an existing znode unless its ACL names {@code owner}. */

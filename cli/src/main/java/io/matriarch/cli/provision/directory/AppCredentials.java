@@ -35,13 +35,34 @@ public final class AppCredentials {
     public long latestIssueSeconds() throws IOException {
         long own = issuedSeconds();
         // Another copy of the directory may have issued a certificate just after the last revocation.
-        long any = Math.max(CertifiedKey.backdated(Instant.now()).getEpochSecond(), app.revokedUpToSeconds() + 1);
+        Instant start =
+                directory.inventory().blueprint().companyCa() ? Instant.now() : CertifiedKey.backdated(Instant.now());
+        long any = Math.max(start.getEpochSecond(), app.revokedUpToSeconds() + 1);
         return own == IsolationPolicy.NOT_ISSUED ? any : Math.max(own, any);
     }
 
-    /** Writes a new key or password. */
+    /** Throws if the application's key store is the user's and is unusable, or if it should be the directory's and is not. */
+    public void check() throws IOException {
+        if (directory.inventory().blueprint().companyCa()) {
+            new CompanyCertificates(directory).requireFor(app);
+        } else if (isTls) {
+            new Authority(directory.root(), Authority.CLIENTS, directory.inventory(), false)
+                    .readOwn(directory.of(app).resolve(ClientFiles.KEY));
+        }
+    }
+
+    /** Deletes the key or password that {@code init --from} wrote before it could read a revocation. A key of the user stays. */
+    public void discard() throws IOException {
+        if (!directory.inventory().blueprint().companyCa()) {
+            PrivateFiles.deleteTree(directory.of(app));
+        }
+    }
+
+    /** Writes a new key or password, unless the user provides the keys. */
     public void replace() throws IOException {
-        if (isTls) {
+        if (directory.inventory().blueprint().companyCa()) {
+            check();
+        } else if (isTls) {
             new Certificates(directory).renew(app);
         } else {
             ClientFiles.writePassword(directory.of(app), app.name());

@@ -2,9 +2,11 @@ package io.matriarch.cli.provision.directory;
 
 import io.matriarch.cli.provision.directory.Inventory.Server;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,6 +41,35 @@ public final class Certificates {
         }
     }
 
+    /** Returns whether the directory is in the rotation that {@code init --from} has started. */
+    public boolean lacksOldAuthority() throws IOException {
+        return directory.inventory().rotation() != Inventory.Rotation.NONE
+                && !Authority.hasKey(Authority.file(
+                        directory.root(),
+                        Authority.SERVERS,
+                        directory.inventory().generation()));
+    }
+
+    /** Throws if one of a host's {@code files} has a key that this directory must not replace. */
+    public void requireOwnKeys(String host, Map<String, String> files) throws IOException {
+        Blueprint blueprint = directory.inventory().blueprint();
+        if (!blueprint.tls() || blueprint.companyCa()) {
+            return;
+        }
+        for (String name : List.of(HostFiles.KEY, ClientFiles.KEY)) {
+            CertifiedKey key;
+            try {
+                key = CertifiedKey.parse(files.getOrDefault(name, "").getBytes(StandardCharsets.UTF_8));
+            } catch (GeneralSecurityException | IOException missingOrDamaged) {
+                continue;
+            }
+            String kind = name.equals(HostFiles.KEY) ? Authority.SERVERS : Authority.CLIENTS;
+            if (!new Authority(directory.root(), kind, directory.inventory(), false).hasCreated(key)) {
+                throw Authority.foreign(blueprint.configDirOn(host) + "/" + name + " on " + host);
+            }
+        }
+    }
+
     void createAuthorities(int generation) throws IOException {
         try {
             Authority.create(directory.root(), directory.inventory().blueprint(), generation);
@@ -57,6 +88,10 @@ public final class Certificates {
 
     void write(boolean renews) throws IOException {
         Inventory inventory = directory.inventory();
+        if (inventory.blueprint().companyCa()) {
+            new CompanyCertificates(directory).copyTrustStores(clientNames().keySet());
+            return;
+        }
         Authority servers = new Authority(directory.root(), Authority.SERVERS, inventory, renews);
         Authority clients = new Authority(directory.root(), Authority.CLIENTS, inventory, renews);
         try {
@@ -86,7 +121,14 @@ public final class Certificates {
             throw new IOException("cannot issue a certificate: " + e.getMessage(), e);
         }
         for (String kind : List.of(Authority.SERVERS, Authority.CLIENTS)) {
-            Files.deleteIfExists(Authority.file(directory.root(), kind, inventory.generation() - 1));
+            Path former = Authority.file(directory.root(), kind, inventory.generation() - 1);
+            if (Files.exists(former)
+                    && (!Authority.hasKey(former)
+                            || Authority.generationOf(
+                                            PemCertificates.read(former).get(0), inventory.blueprint())
+                                    > 0)) {
+                Files.delete(former);
+            }
         }
     }
 
@@ -115,15 +157,26 @@ public final class Certificates {
         return read(Stream.concat(
                         clientNames().keySet().stream().map(client -> client.resolve(ClientFiles.KEY)),
                         observerFiles().stream())
+                .filter(Files::exists)
                 .toList());
     }
 
     public List<IssuedCertificate> serverAuthorities() throws IOException {
-        return read(Authority.files(directory.root(), Authority.SERVERS, directory.inventory()));
+        return authorities(Authority.SERVERS);
     }
 
     public List<IssuedCertificate> clientAuthorities() throws IOException {
-        return read(Authority.files(directory.root(), Authority.CLIENTS, directory.inventory()));
+        return authorities(Authority.CLIENTS);
+    }
+
+    private List<IssuedCertificate> authorities(String kind) throws IOException {
+        List<IssuedCertificate> certificates = new ArrayList<>();
+        for (Path file : Authority.files(directory.root(), kind, directory.inventory())) {
+            for (X509Certificate certificate : PemCertificates.read(file)) {
+                certificates.add(IssuedCertificate.of(file, certificate));
+            }
+        }
+        return certificates;
     }
 
     private static List<IssuedCertificate> read(List<Path> files) throws IOException {

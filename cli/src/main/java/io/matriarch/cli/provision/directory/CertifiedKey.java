@@ -19,7 +19,10 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.Date;
 import java.util.List;
+import java.util.stream.Collectors;
 import javax.security.auth.x500.X500Principal;
+import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+import org.bouncycastle.asn1.sec.ECPrivateKey;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
@@ -27,6 +30,7 @@ import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
+import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.bouncycastle.cert.X509v3CertificateBuilder;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
@@ -36,7 +40,7 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.bouncycastle.util.io.pem.PemObject;
 import org.bouncycastle.util.io.pem.PemWriter;
 
-/** A P-256 key with its certificate. Both are in one PEM file, so that a renewal replaces them together. */
+/** A key with its certificate. New keys are P-256. Both are in one PEM file, so that a renewal replaces them together. */
 record CertifiedKey(PrivateKey key, X509Certificate certificate) {
     private static final Duration AUTHORITY_VALIDITY = Duration.ofDays(3650);
 
@@ -78,11 +82,8 @@ record CertifiedKey(PrivateKey key, X509Certificate certificate) {
                         false,
                         new JcaX509ExtensionUtils().createAuthorityKeyIdentifier(certificate.getPublicKey()));
         if (!hosts.isEmpty()) {
-            GeneralName[] names = hosts.stream()
-                    .distinct()
-                    .map(host -> new GeneralName(
-                            HostNames.isAddress(host) ? GeneralName.iPAddress : GeneralName.dNSName, host))
-                    .toArray(GeneralName[]::new);
+            GeneralName[] names =
+                    hosts.stream().distinct().map(PemCertificates::nameOf).toArray(GeneralName[]::new);
             builder.addExtension(Extension.subjectAlternativeName, false, new GeneralNames(names));
         }
         return new CertifiedKey(pair.getPrivate(), sign(builder, key));
@@ -98,11 +99,17 @@ record CertifiedKey(PrivateKey key, X509Certificate certificate) {
         return certificate.getNotBefore().toInstant().getEpochSecond();
     }
 
-    /** Returns whether this authority has issued {@code other} to {@code name}. */
-    boolean hasIssued(CertifiedKey other, String name) {
+    /** Returns whether this certificate has exactly the subject and the hosts that {@link #issue} would give it. */
+    boolean isFor(String name, List<String> hosts) throws IOException {
+        return certificate.getSubjectX500Principal().equals(subject(name))
+                && PemCertificates.names(certificate)
+                        .equals(hosts.stream().map(PemCertificates::nameOf).collect(Collectors.toSet()));
+    }
+
+    boolean isSignedBy(X509Certificate authority) {
         try {
-            other.certificate.verify(certificate.getPublicKey());
-            return other.certificate.getSubjectX500Principal().equals(subject(name));
+            certificate.verify(authority.getPublicKey());
+            return true;
         } catch (GeneralSecurityException e) {
             return false;
         }
@@ -111,27 +118,40 @@ record CertifiedKey(PrivateKey key, X509Certificate certificate) {
     static CertifiedKey read(Path file) throws IOException {
         byte[] content = Files.readAllBytes(file);
         try {
-            KeyStore store = KeyStoreLoader.parse(KeyStoreLoader.PEM, content, "", false);
-            String alias = store.aliases().nextElement();
-            if (store.getKey(alias, new char[0]) instanceof PrivateKey key) {
-                return new CertifiedKey(key, (X509Certificate) store.getCertificate(alias));
-            }
-            throw new IOException("it has no private key");
+            return parse(content);
         } catch (GeneralSecurityException | IOException e) {
-            throw new IOException(
-                    file + " is damaged (" + e.getMessage() + "). Restore it from your copy of the directory.", e);
+            throw damaged(file, e);
         }
     }
 
+    static CertifiedKey parse(byte[] content) throws GeneralSecurityException, IOException {
+        KeyStore store = KeyStoreLoader.parse(KeyStoreLoader.PEM, content, "", false);
+        for (String alias : Collections.list(store.aliases())) {
+            if (store.getKey(alias, new char[0]) instanceof PrivateKey key) {
+                return new CertifiedKey(key, (X509Certificate) store.getCertificate(alias));
+            }
+        }
+        throw new IOException("it has no private key");
+    }
+
+    static IOException damaged(Path file, Exception cause) {
+        return new IOException(
+                file + " is damaged (" + cause.getMessage() + "). Restore it from your copy of the directory.", cause);
+    }
+
+    /** Formats a key that this class has generated. The JDK's encoding omits the public part, which GnuTLS needs. */
     String pem() throws GeneralSecurityException, IOException {
-        return block("PRIVATE KEY", key.getEncoded()) + certificatePem();
+        SubjectPublicKeyInfo publicPart =
+                SubjectPublicKeyInfo.getInstance(certificate.getPublicKey().getEncoded());
+        BigInteger secret = ECPrivateKey.getInstance(
+                        PrivateKeyInfo.getInstance(key.getEncoded()).parsePrivateKey())
+                .getKey();
+        PrivateKeyInfo complete = new PrivateKeyInfo(
+                publicPart.getAlgorithm(), new ECPrivateKey(256, secret, publicPart.getPublicKeyData(), null));
+        return block("PRIVATE KEY", complete.getEncoded()) + PemCertificates.format(List.of(certificate));
     }
 
-    String certificatePem() throws GeneralSecurityException, IOException {
-        return block("CERTIFICATE", certificate.getEncoded());
-    }
-
-    private static String block(String type, byte[] der) throws IOException {
+    static String block(String type, byte[] der) throws IOException {
         StringWriter text = new StringWriter();
         try (PemWriter writer = new PemWriter(text)) {
             writer.writeObject(new PemObject(type, der));

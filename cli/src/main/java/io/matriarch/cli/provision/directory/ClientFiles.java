@@ -37,8 +37,10 @@ final class ClientFiles {
     private final boolean isTls;
     private final boolean isIsolated;
     private final String servers;
+    private final Inventory inventory;
 
     ClientFiles(Inventory inventory) {
+        this.inventory = inventory;
         this.isTls = inventory.blueprint().tls();
         this.isIsolated = inventory.blueprint().enables(Blueprint.ISOLATION);
         this.servers = inventory.addresses().stream().map(String::valueOf).collect(Collectors.joining(","));
@@ -113,7 +115,18 @@ final class ClientFiles {
 
     /** Returns the identity of a client in an ACL. Creates its password if it needs one. */
     Id identity(Path directory, String name) throws IOException {
-        if (isTls) {
+        if (inventory.blueprint().companyCa()) {
+            String subject = CompanyCertificates.subjectIn(directory.resolve(KEY));
+            // Until the user provides the file, the last known subject stands in.
+            return new Id(
+                    "x509",
+                    subject != null
+                            ? subject
+                            : inventory.app(name).stream()
+                                    .flatMap(app -> app.parsedRules().stream())
+                                    .map(rule -> rule.identity().id())
+                                    .reduce("CN=" + name, (earlier, later) -> later));
+        } else if (isTls) {
             return new Id("x509", "CN=" + name);
         }
         createPassword(directory, name);

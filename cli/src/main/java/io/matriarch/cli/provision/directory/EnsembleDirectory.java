@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -55,6 +56,11 @@ public final class EnsembleDirectory implements Closeable {
 
     /** Creates the whole directory or nothing. {@code root} must not exist. Returns warnings about the settings. */
     public static List<String> create(Path root, Inventory inventory) throws IOException {
+        return create(root, inventory, Map.of(HostFiles.SECRETS, PrivateFiles.randomHex(32) + "\n"));
+    }
+
+    /** The directory starts with {@code files}, by relative path. */
+    static List<String> create(Path root, Inventory inventory, Map<String, String> files) throws IOException {
         Path target = root.toAbsolutePath().normalize();
         if (Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
             throw new IOException(root + " already exists, and init never overwrites files. "
@@ -69,13 +75,18 @@ public final class EnsembleDirectory implements Closeable {
         try (EnsembleDirectory draft = new EnsembleDirectory(temporary, lock(temporary), inventory)) {
             PrivateFiles.write(
                     temporary.resolve(".gitignore"), "# This directory has private keys and passwords.\n*\n");
-            if (inventory.blueprint().tls()) {
-                new Certificates(draft).createAuthorities(inventory.generation());
+            for (Map.Entry<String, String> file : files.entrySet()) {
+                PrivateFiles.write(temporary.resolve(file.getKey()), file.getValue());
             }
-            PrivateFiles.write(temporary.resolve(HostFiles.SECRETS), PrivateFiles.randomHex(32) + "\n");
+            if (inventory.blueprint().tls() && !inventory.blueprint().companyCa()) {
+                new Certificates(draft)
+                        .createAuthorities(
+                                inventory.generation() + (inventory.rotation() == Inventory.Rotation.NONE ? 0 : 1));
+            }
             draft.save(inventory);
             Server first = inventory.members().get(0);
-            List<String> warnings = new HostFiles(inventory, first).checkSettings(draft.of(first));
+            List<String> warnings =
+                    inventory.founded() ? List.of() : new HostFiles(inventory, first).checkSettings(draft.of(first));
             Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE);
             new RealFileSystem().forceDirectory(parent.toString());
             return warnings;
@@ -159,7 +170,12 @@ public final class EnsembleDirectory implements Closeable {
         Revisions revisions = revisions().withState(state());
         PrivateFiles.write(root.resolve(Revisions.NAME), revisions.text());
         for (Server server : hosted()) {
-            new HostFiles(inventory, server).write(of(server), adminIdentity().getId(), revisions);
+            new HostFiles(inventory, server)
+                    .write(
+                            of(server),
+                            adminIdentity().getId(),
+                            new CompanyCertificates(this).backupSubjects(),
+                            revisions);
         }
     }
 
@@ -190,6 +206,10 @@ public final class EnsembleDirectory implements Closeable {
         return inventory.servers().stream()
                 .filter(server -> server.role() != Role.REMOVED)
                 .toList();
+    }
+
+    public boolean isReadOnly() {
+        return lock == null;
     }
 
     public Inventory inventory() {

@@ -49,8 +49,8 @@ public final class HostFiles {
     }
 
     /** {@code superuser} is the administrator's subject or digest. */
-    void write(Path directory, String superuser, Revisions revisions) throws IOException {
-        PrivateFiles.write(directory.resolve(SETTINGS), DERIVED + zooCfg(superuser));
+    void write(Path directory, String superuser, String backupSubjects, Revisions revisions) throws IOException {
+        PrivateFiles.write(directory.resolve(SETTINGS), DERIVED + zooCfg(superuser, backupSubjects));
         PrivateFiles.write(directory.resolve(JVM_OPTIONS), DERIVED + jvmOptions());
         PrivateFiles.write(directory.resolve(Revisions.NAME), revisions.text());
         // The way to the hosts belongs to the operator's machine.
@@ -124,6 +124,11 @@ public final class HostFiles {
             return List.of();
         }
         Path file = directory.resolve("check.cfg");
+        // The user's certificates may not exist yet.
+        Path standIn = directory.resolve("check.pem");
+        if (blueprint.companyCa()) {
+            CompanyCertificates.writeStandIn(standIn, server.host());
+        }
         UnaryOperator<String> escaped = path -> property("", path).strip();
         String local = escaped.apply(directory.toString());
         PrivateFiles.write(
@@ -131,7 +136,8 @@ public final class HostFiles {
                 PrivateFiles.read(directory.resolve("zoo.cfg"))
                         // The directories are on the host, where deploy checks them.
                         .replaceAll("(?m)^(data(Log)?Dir)=.*", "$1" + Matcher.quoteReplacement(local))
-                        .replace(escaped.apply(blueprint.configDirOn(server.host())), local));
+                        .replace(escaped.apply(blueprint.configDirOn(server.host())), local)
+                        .replaceAll("(?m)/(server|ca|client-ca)\\.pem$", blueprint.companyCa() ? "/check.pem" : "$0"));
         UnaryOperator<String> renamed =
                 message -> message.replaceAll(Pattern.quote(file.toString()) + "(:\\d+|,? line \\d+)?", "--set");
         try {
@@ -139,11 +145,12 @@ public final class HostFiles {
         } catch (ConfigException e) {
             throw new IllegalArgumentException(renamed.apply(String.valueOf(e.getMessage())), e);
         } finally {
+            Files.deleteIfExists(standIn);
             Files.delete(file);
         }
     }
 
-    private String zooCfg(String superuser) {
+    private String zooCfg(String superuser, String backupSubjects) {
         String text = property("dataDir", blueprint.dataDirOn(server.host())) + """
                 # Servers that have lost their disks must not form a new ensemble. The file "initialize" permits the first one.
                 db.autocreate=false
@@ -155,7 +162,9 @@ public final class HostFiles {
                 4lw.commands.whitelist=srvr,mntr,ruok,isro,conf,jrnl,peer
 
                 """ + ports() + "\n"
-                + (blueprint.tls() ? tls(superuser) : property("DigestAuthenticationProvider.superDigest", superuser));
+                + (blueprint.tls()
+                        ? tls(superuser, backupSubjects)
+                        : property("DigestAuthenticationProvider.superDigest", superuser));
         StringBuilder rest = new StringBuilder("\n");
         for (Map.Entry<String, String> setting :
                 blueprint.settingsOn(server.host()).entrySet()) {
@@ -181,7 +190,7 @@ public final class HostFiles {
                         : "# On the host itself, its name may resolve to a loopback or NAT address.\nquorumListenOnAllIPs=true\n");
     }
 
-    private String tls(String superuser) {
+    private String tls(String superuser, String backupSubjects) {
         String directory = blueprint.configDirOn(server.host()) + "/";
         return "# Clients need a certificate from the client CA. The first line allows a rollback to ZooKeeper.\n"
                 + property("serverCnxnFactory", "org.apache.zookeeper.server.NettyServerCnxnFactory")
@@ -200,6 +209,6 @@ public final class HostFiles {
                 + property("ssl.quorum.keyStore.location", directory + KEY)
                 + property("ssl.quorum.trustStore.location", directory + ClientFiles.TRUST)
                 + property("matriarch.quorum.membersOnly", true)
-                + property("matriarch.quorum.backupSubjects", "CN=" + ClientFiles.BACKUP);
+                + property("matriarch.quorum.backupSubjects", backupSubjects);
     }
 }

@@ -15,7 +15,10 @@ import java.util.HexFormat;
  */
 public record IssuedCertificate(Path file, String subject, Instant expiry, String sha256) {
     static IssuedCertificate read(Path file) throws IOException {
-        X509Certificate certificate = CertifiedKey.read(file).certificate();
+        return of(file, CertifiedKey.read(file).certificate());
+    }
+
+    static IssuedCertificate of(Path file, X509Certificate certificate) throws IOException {
         try {
             return new IssuedCertificate(
                     file,

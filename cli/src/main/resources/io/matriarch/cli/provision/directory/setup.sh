@@ -500,6 +500,16 @@ lock_state
 installed_id=
 if [ -f "$conf/member-id" ]; then
     read -r installed_ensemble installed_id < "$conf/member-id"
+    # "matriarch init --from" inspects a host before it knows the ensemble.
+    if [ "$ensemble:$action" = :inspect ]; then
+        ensemble=$installed_ensemble id=$installed_id
+        printf '@matriarch ensemble %s\n' "$ensemble"
+        members=$(show zoo.cfg | sed -n 's/^dynamicConfigFile=//p' | tail -n 1)
+        printf '@matriarch file:members %s\n' "$({
+            as_server cat "${members:-$conf/zoo.cfg}" | grep '^server\.'
+            printf '%s\n' "$members" | sed -n 's/.*\.dynamic\.\([0-9a-f][0-9a-f]*\)$/version=\1/p'
+        } | base64 | tr -d '\n')"
+    fi
     [ "$installed_ensemble" = "$ensemble" ] ||
         fail "this host is server $installed_id of another ensemble. To reuse it, stop that server, and move $conf and its data away."
 fi
