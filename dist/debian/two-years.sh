@@ -41,7 +41,7 @@ has_no_changes() { matriarch deploy --dry-run "$@" | tee /dev/stderr | grep -x '
 hand_out() { cp ensemble/apps/load/*.pem app/ && touch reconnect && within 60 '[ ! -e reconnect ]'; }
 acknowledged() { grep -c ^w acks || true; }
 list_znodes() { matriarch shell --context ensemble/admin --wait 60s ls /load | tr -d '[] ' | tr , '\n' | sort > znodes; }
-has_writes() { list_znodes && grep ^w "$1" | sort | comm -23 - znodes | { ! grep .; }; }
+has_writes() { list_znodes && grep ^w "$1" | sort | comm -23 - znodes | diff /dev/null -; }
 is_intact() {
     local count
     count=$(acknowledged)
