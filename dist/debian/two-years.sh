@@ -113,7 +113,7 @@ create 4
 servers='1 3 4'
 step "a dead host is replaced" 'matriarch member replace zk2.example.com zk4.example.com && have_option -Xmx300m && backup_follows &&
     grep zk4 "$work/zk5/etc/matriarch-backup/context.properties"'
-step "stale copies are refused" 'fails_with behind matriarch deploy --dir stale --yes && fails_with behind "$work/old/bin/matriarch" deploy \
+step "stale copies are refused" 'fails_with behind matriarch deploy --dir stale --yes && fails_with rotation "$work/old/bin/matriarch" deploy \
     --dir first-day --wait 60s && cmp ensemble/hosts/zk1.example.com/server.pem "$work/zk1/etc/zookeeper/matriarch/server.pem"'
 step "a stale copy is brought up to date" 'matriarch deploy --dir stale --pull && matriarch deploy --dir stale --dry-run | tee /dev/stderr |
     { ! grep -E "server.pem|restart server"; }'
