@@ -74,7 +74,8 @@ class DeployMatrix extends LocalDeployment {
     @Test
     void afterTheLossOfAllData_theUserChoosesABackupOrAnEmptyEnsemble() throws Exception {
         followPrintedSteps("127.0.0.1");
-        run("matriarch shell --context ensemble/apps/billing create /billing/kept value && matriarch backup --context ensemble/backup --to copy");
+        run(
+                "matriarch shell --context ensemble/apps/billing create /billing/kept value && matriarch backup --context ensemble/backup --to copy");
         assertThat(refused("matriarch deploy --from-backup copy")).contains("still has data");
 
         kill(server(1).orElseThrow());

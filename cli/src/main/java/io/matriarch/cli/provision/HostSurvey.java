@@ -99,9 +99,9 @@ final class HostSurvey {
                 Map.of(),
                 null,
                 List.of(),
-                DEFAULT_VALID_MILLIS,
                 false,
-                null);
+                null,
+                DEFAULT_VALID_MILLIS);
         Path scratch = Files.createTempDirectory("matriarch-survey");
         try {
             EnsembleDirectory.create(
@@ -158,8 +158,8 @@ final class HostSurvey {
                 Map.of(),
                 null,
                 List.of(),
-                key == null ? DEFAULT_VALID_MILLIS : RecoveredFiles.validMillis(key, host),
                 false,
-                null);
+                null,
+                key == null ? DEFAULT_VALID_MILLIS : RecoveredFiles.validMillis(key, host));
     }
 }

@@ -211,9 +211,9 @@ public final class InitCommand extends ProvisionCommand {
                 Map.of(),
                 heap,
                 List.of(),
-                validMillis,
                 isCompanyCa,
-                backupHost == null ? null : new BackupHost(backupHost, null, null, BackupHost.DEFAULT_METRICS_PORT));
+                backupHost == null ? null : new BackupHost(backupHost, null, null, BackupHost.DEFAULT_METRICS_PORT),
+                validMillis);
         EnsembleDirectory.create(root, Inventory.of(blueprint.withIsolation(), names))
                 .forEach(warning -> report("Warning: " + warning));
         if (names.size() < 3) {

@@ -40,8 +40,8 @@ class HostPlanTest {
     @BeforeEach
     void deploy() throws IOException {
         Blueprint blueprint = new Blueprint(
-                "id", false, 1, 2, 3, 4, null, null, List.of(), List.of(), Map.of(), null, List.of(), 1 << 30, false,
-                null);
+                "id", false, 1, 2, 3, 4, null, null, List.of(), List.of(), Map.of(), null, List.of(), false, null,
+                1 << 30);
         Path root = parent.resolve("ensemble");
         EnsembleDirectory.create(root, Inventory.of(blueprint.withIsolation(), List.of("zk1")));
         Files.writeString(root.resolve("session-secrets"), OLD_SECRET);

@@ -35,9 +35,9 @@ public record Blueprint(
         Map<String, List<String>> hostSettings,
         @Nullable String heap,
         List<String> jvmOptions,
-        long validMillis,
         boolean companyCa,
-        @Nullable BackupHost backup) {
+        @Nullable BackupHost backup,
+        long validMillis) {
     static final String ISOLATION = "matriarch.isolation";
     static final String SECRET_FILE = "matriarch.session.secretFile";
 
@@ -111,9 +111,9 @@ public record Blueprint(
                 byHost,
                 size,
                 options,
-                validMillis,
                 companyCa,
-                backup);
+                backup,
+                validMillis);
     }
 
     /** Returns the user's settings for one host, by key. */
