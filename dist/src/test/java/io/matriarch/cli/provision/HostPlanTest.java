@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+/** In this module, because the tests of {@code cli} run without Bouncy Castle. */
 class HostPlanTest {
     private static final String OLD_SECRET = "a".repeat(32);
 
