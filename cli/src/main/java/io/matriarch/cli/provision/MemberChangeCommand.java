@@ -91,11 +91,21 @@ abstract class MemberChangeCommand extends DirectoryCommand {
         if (old != null) {
             retire(ensemble, old);
         }
+        updateDescriptions(ensemble);
         ensemble.backup().updateContext();
         printMembers(result);
         print("The contexts in " + directory.root()
                 + " list these servers. Copy them to the applications"
                 + (directory.inventory().blueprint().backup() == null ? " and the backup." : "."));
+    }
+
+    /** {@code deploy --pull} finds the members in the hosts' copies of ensemble.json. */
+    private void updateDescriptions(ManagedEnsemble ensemble) throws IOException, InterruptedException {
+        for (Server server : ensemble.inventory().members()) {
+            if (!ensemble.hosts().isManual() && !ensemble.hosts().run(server, HostSetup.Action.CERTIFICATES)) {
+                report("Warning: " + server.host() + " lacks the new description. Run 'matriarch deploy' later.");
+            }
+        }
     }
 
     /** Prepares the host before the membership changes, so that a mistyped name leaves no observer behind. */
