@@ -95,9 +95,9 @@ step "the servers are upgraded" '(umask 027 && matriarch deploy --yes) && on_ser
 step "the heap changes" 'describe heap \"300m\" && matriarch deploy --yes && have_option -Xmx300m'
 step "an invalid setting restarts nothing" 'processes > before && describe settings [\"tickTime=often\"] &&
     fails_with tickTime matriarch deploy --yes && processes | cmp - before && describe settings []'
-step "a server that does not start is rolled back" 'describe jvmOptions [\"-XX:+NoSuchOption\"] &&
+step "a server that does not start is rolled back" 'describe jvmOptions [\"-javaagent:/missing.jar\"] &&
     fails_with "serving with its former state" matriarch deploy --yes && [ "$(processes | grep -cFxf before)" = 2 ] &&
-    on_servers "! sudo grep NoSuchOption /etc/default/matriarch" && describe jvmOptions []'
+    on_servers "! sudo grep missing.jar /etc/default/matriarch" && describe jvmOptions []'
 step "a killed update is completed" 'describe jvmOptions [\"-Dyear=2\"] && interrupt_deploy && matriarch deploy --yes && have_option -Dyear=2'
 step "the backup host is added" 'describe backup "{\"host\": \"zk5.example.com\"}" && matriarch deploy && backup_follows &&
     python3 -c "import urllib.request as r; print(r.build_opener(r.ProxyHandler({})).open(\"http://zk5:7001/metrics\").read())" |

@@ -56,11 +56,13 @@ class DeployMatrix extends LocalDeployment {
 
         describe("hostSettings", "{\"127.0.0.1\": [\"tickTime=often\"]}");
         assertThat(refused("matriarch deploy --yes")).contains("often", "No server was restarted");
+        run("sed -i s/tickTime=often/snapCount=5000/ ensemble/ensemble.json");
+        describe("jvmOptions", "[\"-Xms2g\"]");
+        assertThat(refused("matriarch deploy --yes")).contains("heap size", "No server was restarted");
         assertThat(server(1)).contains(first);
 
-        describe("jvmOptions", "[\"-XX:+NoSuchOption\"]");
-        run("sed -i s/tickTime=often/snapCount=5000/ ensemble/ensemble.json");
-        assertThat(refused("matriarch deploy --yes")).contains("NoSuchOption", "serving with its former state");
+        describe("jvmOptions", "[\"-javaagent:/missing.jar\"]");
+        assertThat(refused("matriarch deploy --yes")).contains("missing.jar", "serving with its former state");
         assertThat(Files.readString(work.resolve(HOST + "/conf/zoo.cfg"))).doesNotContain("snapCount=");
 
         describe("jvmOptions", "[]");

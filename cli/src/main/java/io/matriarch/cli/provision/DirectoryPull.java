@@ -165,7 +165,8 @@ final class DirectoryPull {
         if (edit.file() == ManagedFile.SETTINGS && value != null && !isCommon) {
             hosts.forEach(host -> byHost.put(host, replaced(byHost.getOrDefault(host, List.of()), edit)));
         } else if (!isCommon) {
-            throw new IllegalArgumentException("the hosts differ, and this value is the same for all");
+            throw new IllegalArgumentException(
+                    "ensemble.json has one value for all hosts. Set that value there, or discard the edit with --overwrite");
         } else if (edit.file() == ManagedFile.SETTINGS) {
             settings = replaced(settings, edit);
             if (settings.equals(old.settings())) {

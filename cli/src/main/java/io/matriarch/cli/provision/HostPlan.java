@@ -125,7 +125,14 @@ final class HostPlan {
     private void checkSecrets() throws IOException {
         String first = secretsIn(textOf(ManagedFile.SETTINGS), textOf(ManagedFile.SECRETS))
                 .get(0);
-        if (!secretsIn(updated(ManagedFile.SETTINGS), updated(ManagedFile.SECRETS))
+        boolean isRemoved =
+                changes.stream().anyMatch(change -> change.key.equals(SECRET_FILE) && change.wanted == null);
+        if (isRemoved && !first.equals(SessionPasswords.ZOOKEEPER)) {
+            refusals.add(
+                    server.host() + " would lose the setting " + SECRET_FILE
+                            + ", so its clients' sessions would expire. Put the line back"
+                            + " into settings, with matriarch.isolation and enforceQuota. To disable it, see docs/reference/isolation.md.");
+        } else if (!secretsIn(updated(ManagedFile.SETTINGS), updated(ManagedFile.SECRETS))
                 .contains(first)) {
             refusals.add(server.host()
                     + " would no longer accept its clients' passwords, so their sessions would expire. First deploy "

@@ -163,6 +163,14 @@ class HostPlanTest {
     }
 
     @Test
+    void settingsWithoutTheSecretFile_areRefusedByName() throws IOException {
+        Blueprint blueprint = directory.inventory().blueprint();
+        directory.save(directory.inventory().with(blueprint.with(List.of(), Map.of(), null, List.of())));
+
+        assertThat(plan(false).refusals()).singleElement().asString().contains("matriarch.session.secretFile");
+    }
+
+    @Test
     void theData_isNeverMoved() throws IOException {
         describe(List.of("dataLogDir=/mnt/log"), null, List.of());
         assertThat(plan(true).needsUpdate()).isFalse();

@@ -21,6 +21,11 @@ PATH=$PATH:/usr/sbin:/sbin
 unset MATRIARCH_CONTEXT ZOOCFG ZOOPIDFILE
 umask 022
 
+# A server writes zoo.cfg in Latin-1. It needs the host's locale for its paths, so only these tools get another.
+grep() { env LC_ALL=C grep "$@"; }
+sed() { env LC_ALL=C sed "$@"; }
+sort() { env LC_ALL=C sort; }
+
 fail() {
     printf '%s\n' "$*" >&2
     exit 1
@@ -75,7 +80,10 @@ is_running() {
     if has_systemd; then
         systemctl --quiet is-active matriarch.service
     else
-        grep -qs QuorumPeerMain "/proc/$(as_server cat "$data/zookeeper_server.pid" 2> /dev/null || echo none)/cmdline"
+        grep -qs QuorumPeerMain "/proc/$(as_server cat "$data/zookeeper_server.pid" 2> /dev/null || echo none)/cmdline" ||
+            # zkServer.sh puts the PID file elsewhere if dataDir is not ASCII.
+            grep -lsxzF "$conf/zoo.cfg" /proc/[0-9]*/cmdline | while read -r file; do grep -ls QuorumPeerMain "$file"; done |
+            grep -q .
     fi
 }
 
@@ -391,11 +399,20 @@ check() {
     variables=$(if [ -f "$next/jvm.env" ]; then cat "$next/jvm.env"; else show jvm.env 2> /dev/null || true; fi)
     heap=$(printf '%s\n' "$variables" | variable ZK_SERVER_HEAP | tail -n 1 | sed 's/^[0-9][0-9]*$/&m/')
     flags=
+    vm_options=
     set -f
     for word in $(printf '%s\n' "$variables" | variable '\(SERVER_\)\{0,1\}JVMFLAGS'); do
-        # The running server has the ports of agents and of JMX.
-        case $word in -Xmx*) heap=${word#-Xmx} ;; -Dcom.sun.management.*) ;; -D*) flags="$flags $word" ;; esac
+        # The running server has the ports of agents and of JMX, the files of logs and recordings, and the memory.
+        case $word in
+            -Xmx*) heap=${word#-Xmx} ;;
+            -Dcom.sun.management.* | -XX:+AlwaysPreTouch | -XX:*FlightRecord* | -XX:*File=* | -XX:Archive*) ;;
+            -D*) flags="$flags $word" ;;
+            -XX:* | -Xm[sn]* | -Xss*) vm_options="$vm_options $word" ;;
+        esac
     done
+    # shellcheck disable=SC2016,SC2086 # the inner shell expands the variables; a list of words
+    output=$(with_java "$variables" sh -c '"${JAVA_HOME:+$JAVA_HOME/bin/}java" "$@"' sh -XX:+UnlockDiagnosticVMOptions \
+        "-Xmx${heap:-1000m}" $vm_options -version 2>&1) || { rm -rf "$home.new" && fail "$output"; }
     set +f
     suffix=
     [ ! -f "$next/session-secrets" ] || { suffix=.check && put "$conf/session-secrets.check" < "$next/session-secrets"; }
@@ -474,12 +491,14 @@ rollback() {
     start_server
 }
 
+quoted() { case $1 in *[!A-Za-z0-9/._-]*) printf "'%s'" "$(printf %s "$1" | sed "s/'/'\\\\''/g")" ;; *) printf %s "$1" ;; esac; }
+
 start_server() {
     if is_running; then
         [ "$action" = update ] || say "server $id is running"
     elif ! has_systemd; then
         if output=$(zk_server start); then
-            say "started server $id. It does not start at boot. Stop it with: $home/bin/zkServer.sh --config $conf stop"
+            say "started server $id. It does not start at boot. Stop it with: $(quoted "$home/bin/zkServer.sh") --config $(quoted "$conf") stop"
         else
             case $output in *'already running'*) say "server $id is running" ;; *) fail "$output" ;; esac
         fi
