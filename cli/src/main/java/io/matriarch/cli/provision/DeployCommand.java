@@ -6,12 +6,12 @@ import io.matriarch.cli.option.TimeSpan;
 import io.matriarch.cli.provision.directory.CompanyCertificates;
 import io.matriarch.cli.provision.directory.EnsembleDirectory;
 import io.matriarch.cli.provision.directory.PrivateFiles;
-import io.matriarch.cli.terminal.AnsiStyle;
+import io.matriarch.cli.shell.LineEditor;
 import io.matriarch.wire.text.ShellWords;
-import java.io.Console;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -174,10 +174,9 @@ public final class DeployCommand extends DirectoryCommand.Only {
     }
 
     private boolean confirm() {
-        Console console = System.console();
-        String answer = console == null || isJson || !AnsiStyle.isTerminal()
+        String answer = isJson || !LineEditor.hasTerminal()
                 ? null
-                : console.readLine("Restart these servers, one at a time? [y/N] ");
+                : Objects.requireNonNull(System.console()).readLine("Restart these servers, one at a time? [y/N] ");
         return answer != null && answer.strip().matches("(?i)y(es)?");
     }
 

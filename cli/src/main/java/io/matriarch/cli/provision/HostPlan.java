@@ -86,7 +86,8 @@ final class HostPlan {
             boolean isHandEdit = !Objects.equals(difference.onHost, deployed.get(key));
             if (Objects.equals(difference.onHost, difference.wanted)) {
                 continue;
-            } else if (FIXED_KEYS.contains(key) && difference.onHost != null && difference.wanted != null) {
+            }
+            if (FIXED_KEYS.contains(key) && difference.onHost != null && difference.wanted != null) {
                 refuseChangeOf(key, difference.onHost);
             } else if (key.equals(LOG_DIRECTORY)) {
                 notes.add("keeps its " + LOG_DIRECTORY

@@ -95,8 +95,12 @@ record HostState(Map<String, String> facts, Map<String, String> files) {
         return !directory.revisions().includes(revisions())
                 || (own != null
                         && offered != null
-                        && own.getNotBefore().after(offered.getNotBefore())
-                        && own.getNotAfter().after(offered.getNotAfter()));
+                        && own.getNotBefore()
+                                .toInstant()
+                                .isAfter(offered.getNotBefore().toInstant())
+                        && own.getNotAfter()
+                                .toInstant()
+                                .isAfter(offered.getNotAfter().toInstant()));
     }
 
     private static @Nullable X509Certificate certificateIn(@Nullable String pem) {

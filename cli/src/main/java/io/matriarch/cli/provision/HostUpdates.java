@@ -93,7 +93,8 @@ final class HostUpdates {
                     .thenComparing(plan -> plan.server().role() == Inventory.Role.VOTER));
             HostPlan plan = left.remove(0);
             Restart restart = new Restart(plan);
-            boolean isBack = plan.server().role() == Inventory.Role.VOTER && !ensemble.survivesARestart()
+            boolean isOutage = plan.server().role() == Inventory.Role.VOTER && !ensemble.survivesARestart();
+            boolean isBack = isOutage
                     ? restart.send() && awaitServing(plan.server())
                     : new RollingRestart(restart, runner::report)
                             .restart(plan.server().id());

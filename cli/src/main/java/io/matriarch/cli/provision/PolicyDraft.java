@@ -101,7 +101,7 @@ final class PolicyDraft {
     @Nullable
     String nameOf(Id identity) {
         if (providedNames != null) {
-            return identity.scheme().equals("x509") ? providedNames.get(identity.id()) : null;
+            return "x509".equals(identity.scheme()) ? providedNames.get(identity.id()) : null;
         }
         String text = identity.scheme() + ":" + identity.id();
         String form = isTls ? "x509:CN=([^,]+)" : "digest:([^:]+):.*";

@@ -275,7 +275,7 @@ public final class CompanyCertificates {
         for (App app : inventory.apps()) {
             if (!app.name().equals(needed.holder)
                     && app.parsedRules().stream()
-                            .anyMatch(rule -> rule.identity().id().equals(subject))) {
+                            .anyMatch(rule -> subject.equals(rule.identity().id()))) {
                 return "has the subject " + subject + ", which belongs to " + app.name();
             }
         }
