@@ -74,6 +74,14 @@ class DeployMatrix extends LocalDeployment {
     }
 
     @Test
+    void withAnUnreachableHost_theOutputSaysThatNothingWasApplied() {
+        run("matriarch init zk1.invalid");
+
+        assertThat(refused("matriarch deploy --ssh false --json"))
+                .contains("\"applied\":false", "\"state\":\"unknown\"", "\"changes\":[]", "No host was changed");
+    }
+
+    @Test
     void afterTheLossOfAllData_theUserChoosesABackupOrAnEmptyEnsemble() throws Exception {
         followPrintedSteps("127.0.0.1");
         run(

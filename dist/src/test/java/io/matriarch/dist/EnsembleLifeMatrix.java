@@ -64,6 +64,7 @@ class EnsembleLifeMatrix extends LocalDeployment {
                             .output())
                     .contains("not in ./ensemble");
             run("matriarch certs renew");
+            assertThat(run("matriarch deploy --dry-run")).contains("Nothing to change");
             assertThat(refused("matriarch certs status")).contains("CN=billing at");
             assertThat(refused("matriarch certs status --json")).contains("{\"ok\":false,\"problems\":[\"");
 

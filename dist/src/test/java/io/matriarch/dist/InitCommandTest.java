@@ -148,6 +148,31 @@ class InitCommandTest {
     }
 
     @Test
+    void aRenewal_givesTheHostsANewRevision() throws IOException {
+        init("a");
+        String before = files().get("hosts/a/revisions");
+        try (EnsembleDirectory directory = EnsembleDirectory.open(root())) {
+            new Certificates(directory).renew();
+        }
+        assertThat(files().get("hosts/a/revisions")).startsWith(before).isNotEqualTo(before);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ssh", "rotation", "role", "host", "tls", "clientPort"})
+    void nullInARequiredField_isRejectedWithItsLine(String field) throws IOException {
+        init("a");
+        Path file = root().resolve("ensemble.json");
+        String text = Files.readString(file).replaceFirst("(\"" + field + "\" : )[^,\n]*", "$1null");
+        Files.writeString(file, text);
+        long line = text.substring(0, text.indexOf('"' + field + "\" : null") + 1)
+                .lines()
+                .count();
+
+        assertThatThrownBy(() -> EnsembleDirectory.open(root()))
+                .hasMessageContainingAll("line " + line + ":", field, "null");
+    }
+
+    @Test
     void invalidSecret_reachesNoHost_andIsNotShown() throws IOException {
         init("a");
         Files.writeString(root().resolve("session-secrets"), "hunter2\n");

@@ -127,10 +127,14 @@ public final class CertsCommand extends ProvisionCommand.Group {
                 }
             }
             all.sort(Comparator.comparing(IssuedCertificate::file));
-            if (all.stream().anyMatch(each -> each.expiry().isBefore(soon))) {
-                problems.add("Certificates have expired or expire soon. "
+            String expiring = all.stream()
+                    .filter(each -> each.expiry().isBefore(soon))
+                    .map(each -> root.relativize(each.file()).toString())
+                    .collect(Collectors.joining(", "));
+            if (!expiring.isEmpty()) {
+                problems.add("Certificates have expired or expire soon: " + expiring + ". "
                         + (isCompanyCa
-                                ? "Replace their files, and run: " + command("deploy", root)
+                                ? "Replace these files, give the clients theirs, and run: " + command("deploy", root)
                                 : "Run: " + command(remedy, root)));
             }
             if (ensemble.inventory().rotation() != Rotation.NONE) {
@@ -164,7 +168,7 @@ public final class CertsCommand extends ProvisionCommand.Group {
             print(
                     problems.isEmpty()
                             ? "All servers and connected clients use these certificates.\n"
-                            : "These certificates need attention.\n");
+                            : "The certificates need attention, for the reasons below the table.\n");
             Table table = new Table();
             table.text(
                     "file",

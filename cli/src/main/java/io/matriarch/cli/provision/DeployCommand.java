@@ -1,5 +1,6 @@
 package io.matriarch.cli.provision;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.admin.member.OperationException;
 import io.matriarch.admin.member.StepRunner;
 import io.matriarch.cli.option.TimeSpan;
@@ -148,29 +149,38 @@ public final class DeployCommand extends DirectoryCommand.Only {
         Deployment deployment = new Deployment(
                 ensemble, runner, new Deployment.Options(isDryRun, overwrites, foundsAgain, backup, returnMillis));
         DeployPlan plan = deployment.plan();
-        if (isJson) {
-            print(plan.toJson()
-                    .put("applied", !isDryRun)
-                    .put("restartsConfirmed", isConfirmed && !isDryRun)
-                    .toString());
-        }
         plan.lines().forEach(isDryRun && !isJson ? this::print : this::report);
         if (!plan.updates().isEmpty() && !ensemble.survivesARestart()) {
             report("Warning: with fewer than three voters, each restart interrupts the service.");
         }
-        if (isDryRun) {
-            ensemble.requireNone(plan.unreachable());
-            return;
+        new CompanyCertificates(ensemble.directory()).problems().forEach(problem -> report("Warning: " + problem));
+        ObjectNode json = plan.toJson().put("applied", false).put("restartsConfirmed", isConfirmed && !isDryRun);
+        try {
+            if (isDryRun) {
+                plan.requireReachable("Without every host, deploy changes no setting and no version");
+            } else {
+                json.put("applied", apply(deployment, plan, ensemble, runner));
+            }
+        } finally {
+            if (isJson) {
+                print(json.toString());
+            }
         }
-        boolean mayRestart = isConfirmed || (!plan.updates().isEmpty() && confirm());
+    }
+
+    /** Returns whether the whole plan was applied. */
+    private boolean apply(Deployment deployment, DeployPlan plan, ManagedEnsemble ensemble, StepRunner runner)
+            throws OperationException, IOException, InterruptedException {
+        boolean mayRestart = isConfirmed || plan.updates().isEmpty() || confirm();
         deployment.apply(plan, mayRestart);
         finish(ensemble, runner, plan.start() == DeployPlan.Start.EMPTY);
-        if (!mayRestart && !plan.updates().isEmpty()) {
+        if (!mayRestart) {
             report("Not applied: the changes that need a restart of "
                     + ManagedEnsemble.hostsOf(
                             plan.updates().stream().map(HostPlan::server).toList())
                     + ". Repeat the command with --yes.");
         }
+        return mayRestart;
     }
 
     private boolean confirm() {

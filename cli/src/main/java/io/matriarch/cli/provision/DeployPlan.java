@@ -3,6 +3,7 @@ package io.matriarch.cli.provision;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.matriarch.admin.member.OperationException;
 import io.matriarch.cli.provision.directory.Inventory.Server;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,6 +35,15 @@ record DeployPlan(int revision, Start start, List<HostPlan> hosts, List<Server> 
                         .anyMatch(host -> host.needsSetup()
                                 || host.needsUpdate()
                                 || host.state().update() != HostState.Update.NONE);
+    }
+
+    /** Throws unless every host was inspected. {@code outcome} says what has been applied so far. */
+    void requireReachable(String outcome) throws OperationException {
+        if (!unreachable.isEmpty()) {
+            throw new OperationException("cannot inspect " + ManagedEnsemble.hostsOf(unreachable) + ". " + outcome
+                    + ". Correct the cause, and run the command again."
+                    + (start == Start.EXISTING ? " If a host is lost, use 'matriarch member replace'." : ""));
+        }
     }
 
     List<String> lines() {
@@ -116,10 +126,15 @@ record DeployPlan(int revision, Start start, List<HostPlan> hosts, List<Server> 
             add(node.putArray("handEdits"), host.handEdits());
             host.notes().forEach(node.putArray("notes")::add);
         }
-        unreachable.forEach(server -> list.addObject()
-                .put("host", server.host())
-                .put("id", server.id())
-                .put("state", "unknown"));
+        for (Server server : unreachable) {
+            ObjectNode node = list.addObject()
+                    .put("host", server.host())
+                    .put("id", server.id())
+                    .put("state", "unknown")
+                    .put("restart", false);
+            List.of("revision", "version", "upgrade").forEach(node::putNull);
+            List.of("files", "changes", "handEdits", "notes").forEach(node::putArray);
+        }
         ArrayNode backupHosts = json.putArray("backups");
         backups.forEach(backup -> backup.addTo(backupHosts.addObject()));
         return json;

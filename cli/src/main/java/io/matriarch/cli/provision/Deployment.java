@@ -146,7 +146,7 @@ final class Deployment {
         String described = description();
         if (plan.start() != DeployPlan.Start.EXISTING) {
             // No server of a new ensemble starts unless every host is ready.
-            ensemble.requireNone(plan.unreachable());
+            plan.requireReachable("No host was changed");
             boolean hasBegun =
                     plan.hosts().stream().anyMatch(host -> host.state().hasData());
             Path restored = options.backup == null ? null : database.prepare(options.backup, hasBegun, runner);
@@ -154,17 +154,19 @@ final class Deployment {
                 ensemble.backup().expectRestoredServers();
             }
             HostSetup.Extras extras = new HostSetup.Extras(restored, false);
-            setUp(plan, plan.hosts(), HostSetup.Action.INSTALL, extras, true);
+            setUp(plan.hosts(), HostSetup.Action.INSTALL, extras);
         }
         updates.check(updated);
         List<HostPlan> stopped =
                 updated.stream().filter(host -> !host.state().isRunning()).toList();
-        setUp(plan, stopped, HostSetup.Action.CERTIFICATES, HostSetup.Extras.NONE, false);
+        setUp(stopped, HostSetup.Action.CERTIFICATES, HostSetup.Extras.NONE);
         List<HostPlan> started = plan.hosts().stream()
                 .filter(host ->
                         (host.needsSetup() || plan.start() != DeployPlan.Start.EXISTING) && !stopped.contains(host))
                 .toList();
-        setUp(plan, started, HostSetup.Action.START, HostSetup.Extras.NONE, true);
+        setUp(started, HostSetup.Action.START, HostSetup.Extras.NONE);
+        plan.requireReachable(
+                "The other hosts are started and have their certificates, but no setting or version was changed");
         EnsembleReport report = ensemble.query();
         List<HostPlan> idle = updated.stream()
                 .filter(host -> !ManagedEnsemble.isServing(report, host.server()))
@@ -181,7 +183,7 @@ final class Deployment {
             }
         }
         if (!description().equals(described)) {
-            setUp(plan, plan.hosts(), HostSetup.Action.CERTIFICATES, HostSetup.Extras.NONE, false);
+            setUp(plan.hosts(), HostSetup.Action.CERTIFICATES, HostSetup.Extras.NONE);
         }
         ensemble.awaitCertificates();
         ensemble.backup().apply(plan.backups());
@@ -193,10 +195,9 @@ final class Deployment {
     }
 
     /** A host that fails does not keep the others from their files. */
-    private void setUp(
-            DeployPlan plan, List<HostPlan> hosts, HostSetup.Action action, HostSetup.Extras extras, boolean needsAll)
+    private void setUp(List<HostPlan> hosts, HostSetup.Action action, HostSetup.Extras extras)
             throws OperationException, IOException, InterruptedException {
-        List<Server> failed = new ArrayList<>(needsAll ? plan.unreachable() : List.of());
+        List<Server> failed = new ArrayList<>();
         for (HostPlan host : hosts) {
             if (!ensemble.hosts().run(host.server(), action, extras)) {
                 failed.add(host.server());

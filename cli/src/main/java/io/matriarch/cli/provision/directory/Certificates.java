@@ -26,6 +26,7 @@ public final class Certificates {
     /** Replaces every key and certificate, except those of the authorities and of revoked names. */
     public void renew() throws IOException {
         write(true);
+        directory.save(directory.inventory()); // derives the new revision
     }
 
     void renew(App app) throws IOException {

@@ -2,6 +2,7 @@ package io.matriarch.cli.provision.directory;
 
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -12,11 +13,13 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Reads and writes the text of {@code ensemble.json}. People edit that file, so every error has a line number. */
 public final class InventoryFile {
@@ -30,6 +33,9 @@ public final class InventoryFile {
             .build();
 
     private static final Pattern QUOTED_VALUE = Pattern.compile("'([^']+)'");
+
+    private static final Set<String> NULLABLE =
+            Set.of("prefix", "dataDir", "heap", "backup", "directory", "retain", "software", "path", "installDir");
 
     private InventoryFile() {}
 
@@ -50,12 +56,24 @@ public final class InventoryFile {
             throw new IOException(source + " does not have format 1 or " + Inventory.FORMAT
                     + ". Restore it, or use the release that wrote it.");
         }
+        rejectNulls(text, source);
         addDefaults((ObjectNode) tree);
         try {
             return MAPPER.treeToValue(tree, Inventory.class);
         } catch (JsonMappingException e) {
             String problem = problemOf(e);
             throw invalid(source, lineOf(text, e, problem), problem, e);
+        }
+    }
+
+    private static void rejectNulls(String text, Object source) throws IOException {
+        try (JsonParser parser = MAPPER.createParser(text)) {
+            while (parser.nextToken() != null) {
+                if (parser.hasToken(JsonToken.VALUE_NULL) && !NULLABLE.contains(String.valueOf(parser.currentName()))) {
+                    String problem = parser.getParsingContext().pathAsPointer() + " must not be null";
+                    throw invalid(source, parser.currentTokenLocation().getLineNr(), problem, null);
+                }
+            }
         }
     }
 
@@ -94,8 +112,6 @@ public final class InventoryFile {
                 .reduce("", (outer, inner) -> inner);
         if (e.getCause() instanceof IllegalArgumentException invalid) {
             return String.valueOf(invalid.getMessage());
-        } else if (e.getCause() instanceof NullPointerException) {
-            return "a required value is null";
         } else if (e instanceof UnrecognizedPropertyException unknown) {
             return "the field '" + field + "' is unknown; expected one of "
                     + new TreeSet<>(unknown.getKnownPropertyIds().stream()
@@ -130,7 +146,7 @@ public final class InventoryFile {
         return line;
     }
 
-    private static IOException invalid(Object source, int line, String problem, Exception cause) {
+    private static IOException invalid(Object source, int line, String problem, @Nullable Exception cause) {
         return new IOException(source + ", line " + line + ": " + problem + ". Correct or restore the file.", cause);
     }
 }
