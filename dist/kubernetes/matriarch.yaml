@@ -115,7 +115,7 @@ metadata:
     app.kubernetes.io/name: matriarch
     app.kubernetes.io/instance: matriarch
   annotations:
-    matriarch/values: "f757946489957f20"
+    matriarch/values: "2f4bc5cba0a77def"
 spec:
   serviceName: matriarch-servers
   replicas: 3
