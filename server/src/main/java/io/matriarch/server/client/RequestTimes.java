@@ -74,8 +74,9 @@ final class RequestTimes {
         final byte[] name;
         final @Nullable OpType operation;
 
+        /** The name as a metric's key; null until the first successful read. */
         @Nullable
-        Summary bytes;
+        String key;
 
         Subject(byte[] name) {
             this.name = name;
@@ -219,12 +220,10 @@ final class RequestTimes {
     }
 
     private Summary bytesBelow(Subject read) {
-        Summary known = read.bytes;
-        if (known == null) {
-            known = metrics.readBytes.of(new String(read.name, StandardCharsets.UTF_8));
-            read.bytes = known;
+        if (read.key == null) {
+            read.key = new String(read.name, StandardCharsets.UTF_8);
         }
-        return known;
+        return metrics.readBytes.of(read.key);
     }
 
     /** Returns the top-level znode of the request's path, or null for the root or an invalid path. */

@@ -8,7 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -27,10 +29,17 @@ public final class Metrics {
     /** Compat: the only label name that ZooKeeper uses. */
     public static final String LABEL = "key";
 
+    /**
+     * The number of checks for which a deleted top-level znode keeps its metrics. A write is measured before it is applied, and a znode such
+     * as Kafka's {@code /controller} is deleted and created again.
+     */
+    static final int NAMESPACE_CHECKS = 5;
+
     private final Periods periods = new Periods();
     private final Map<String, Supplier<@Nullable Family>> registered = new ConcurrentSkipListMap<>();
     private final Map<String, Runnable> resets = new ConcurrentSkipListMap<>();
     private final Map<String, Counter> countingGauges = new ConcurrentSkipListMap<>();
+    private final List<Keyed<?>> perNamespace = new CopyOnWriteArrayList<>();
 
     /** Registers a thread-safe counter. */
     public Counter counter(String name, String help) {
@@ -109,6 +118,11 @@ public final class Metrics {
         periods.next();
     }
 
+    /** Removes the metrics of top-level znodes that no longer exist. Call it at a fixed interval. */
+    void removeObsoleteNamespaces(Predicate<String> exists) {
+        perNamespace.forEach(metric -> metric.removeObsolete(exists, NAMESPACE_CHECKS));
+    }
+
     /** Resets all counters and summaries. */
     public void reset() {
         periods.reset();
@@ -143,6 +157,9 @@ public final class Metrics {
             registered.all().forEach((key, metric) -> samples.add(new Sample(Map.of(LABEL, key), read.apply(metric))));
             return new Family(name, type, help, samples);
         });
+        if (name.endsWith(Readings.PER_NAMESPACE)) {
+            perNamespace.add(registered);
+        }
         return registered;
     }
 

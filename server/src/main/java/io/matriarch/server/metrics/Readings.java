@@ -13,7 +13,7 @@ public final class Readings {
     public static final String CLIENT_CERTIFICATE = "matriarch_client_certificate_";
 
     /** Ends the name of every metric whose label is a znode. */
-    private static final String PER_NAMESPACE = "_per_namespace";
+    static final String PER_NAMESPACE = "_per_namespace";
 
     private final Map<String, Object> infoFields;
     private final List<Family> families;

@@ -7,12 +7,14 @@ import io.matriarch.core.port.TraceEvent;
 import io.matriarch.server.internal.Internal;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.JuteReader;
+import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.quorum.PacketType;
 import io.matriarch.wire.quorum.QuorumPacket;
 import io.matriarch.wire.txn.TxnHeader;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,7 +47,10 @@ public final class ReplicationMetrics {
     private final Latency proposing;
     private final Latency committing;
     private final Latency propagating;
-    private final Map<LinkId, Latency> acksOf = new HashMap<>();
+
+    /** The server id of each learner link, as a key of {@link #acks}. */
+    private final Map<LinkId, String> learners = new HashMap<>();
+
     private final long[] timedZxids = new long[TIMED];
     /** Start times: monotonic nanoseconds on a leader, and the leader's wall-clock milliseconds on a learner. */
     private final long[] times = new long[TIMED];
@@ -128,19 +133,26 @@ public final class ReplicationMetrics {
     }
 
     private void acknowledged(long nowNanos, LinkId link, long zxid) {
-        Latency ofServer = acksOf.get(link);
+        String server = learners.get(link);
         long since = timeOf(zxid);
-        if (ofServer != null && since != UNKNOWN) {
-            ofServer.addNanos(nowNanos - since);
+        if (server != null && since != UNKNOWN) {
+            acks.of(server).addNanos(nowNanos - since);
         }
     }
 
     /** Associates a link with the learner's server id, which is the first field of FOLLOWERINFO and OBSERVERINFO. */
     private void introduced(LinkId link, @Nullable Bytes learner) {
         if (learner != null && learner.length() >= Long.BYTES) {
-            long sid = new JuteReader(learner).readLong();
-            acksOf.put(link, acks.of(Long.toString(sid)));
+            String server = Long.toString(new JuteReader(learner).readLong());
+            learners.put(link, server);
+            acks.of(server); // the series exists before the first ack
         }
+    }
+
+    /** Removes the metrics of servers that are neither members nor connected, such as a finished backup. */
+    void removeObsolete(Predicate<LinkId> isOpen, Predicate<ServerId> isMember) {
+        learners.keySet().removeIf(isOpen.negate());
+        acks.removeObsolete(key -> learners.containsValue(key) || isMember.test(new ServerId(Long.parseLong(key))), 1);
     }
 
     // --- incoming packets ------------------------------------------------------------------------------------------
@@ -149,8 +161,6 @@ public final class ReplicationMetrics {
     public void received(Now now, Event event) {
         if (event instanceof Event.PacketReceived packet) {
             received(now, packet.link(), packet.packet());
-        } else if (event instanceof Event.LinkDown down) {
-            acksOf.remove(down.link());
         }
     }
 

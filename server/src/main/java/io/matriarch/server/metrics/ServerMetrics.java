@@ -1,10 +1,13 @@
 package io.matriarch.server.metrics;
 
+import io.matriarch.core.peer.PeerInspection;
+import io.matriarch.core.peer.PeerStatus;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.tree.QuotaTotals;
 import io.matriarch.server.config.MetricsKeys;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.internal.Internal;
+import io.matriarch.server.link.LinkTable;
 import io.matriarch.server.link.OpenFiles;
 import io.netty.channel.EventLoop;
 import java.util.concurrent.TimeUnit;
@@ -114,6 +117,23 @@ public final class ServerMetrics {
             if (event instanceof TraceEvent.LeaderEstablished) {
                 disk.proposals().reset(); // so far it has measured the proposals of other leaders
             }
+        }
+    }
+
+    /** Removes the metrics of servers and top-level znodes that no longer exist. Call it once per second, on the event loop. */
+    public void removeObsolete(@Nullable PeerStatus status, @Nullable PeerInspection core, LinkTable links) {
+        if (status == null || core == null) {
+            return;
+        }
+        if (replication != null) {
+            replication.removeObsolete(
+                    link -> links.get(link) != null,
+                    sid -> status.configuration().member(sid) != null
+                            || status.lastSeenConfiguration().member(sid) != null);
+        }
+        // The tree of a server that does not serve can be incomplete.
+        if (status.isServing()) {
+            registry.removeObsoleteNamespaces(name -> core.tree().find("/" + name) != null);
         }
     }
 

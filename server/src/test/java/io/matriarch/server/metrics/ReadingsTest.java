@@ -111,6 +111,37 @@ class ReadingsTest {
         assertThat(counters.of(Keyed.OTHERS).value()).isEqualTo(10_000 - Keyed.MAX_KEYS);
     }
 
+    @Test
+    void deletedNamespacesMakeRoomForNewOnes() {
+        Keyed<Counter> counters = metrics.counters("errors_per_namespace", "");
+        for (int i = 0; i <= Keyed.MAX_KEYS; i++) {
+            counters.of("znode" + i).increment();
+        }
+        for (int i = 0; i < Metrics.NAMESPACE_CHECKS; i++) {
+            metrics.removeObsoleteNamespaces(name -> !name.equals("znode7"));
+        }
+        counters.of("new").increment();
+        counters.of("newer").increment();
+        assertThat(counters.all()).containsKey("new").doesNotContainKeys("znode7", "newer");
+        assertThat(counters.of("znode0").value()).isEqualTo(1);
+        assertThat(counters.of(Keyed.OTHERS).value()).isEqualTo(2);
+    }
+
+    @Test
+    void aNamespaceThatKeepsReturningKeepsItsCount() {
+        Keyed<Counter> counters = metrics.counters("errors_per_namespace", "");
+        counters.of("seen").increment();
+        for (int round = 0; round < 3; round++) {
+            counters.of("used").increment();
+            for (int i = 2; i < Metrics.NAMESPACE_CHECKS; i++) {
+                metrics.removeObsoleteNamespaces(name -> false);
+            }
+            metrics.removeObsoleteNamespaces("seen"::equals);
+        }
+        assertThat(counters.of("seen").value()).isEqualTo(1);
+        assertThat(counters.of("used").value()).isEqualTo(3);
+    }
+
     private void measure() {
         metrics.latencies("ack_latency", Detail.TAIL, "time until an ack")
                 .of("1")

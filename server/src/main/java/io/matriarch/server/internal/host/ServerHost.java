@@ -222,6 +222,10 @@ public final class ServerHost implements CoreLoop.Owner {
         TreeMonitor.start(
                 loop, coreLoop::inspection, config.juteMaxBuffer(), metrics.registry(), warnings, coreLoop::trace);
         IntegrityMonitor.register(metrics.registry(), warnings, loop, coreLoop::status);
+        Periodic.run(
+                loop,
+                Duration.ofSeconds(1),
+                () -> metrics.removeObsolete(coreLoop.status(), coreLoop.inspection(), links));
     }
 
     /** Without a quorum, the wait is not what keeps clients out, and it cannot be ended. */
