@@ -4,7 +4,7 @@
 #   run.sh DIR [OPTION...]              starts a run in DIR on a copy of the current sources, or resumes the run in DIR
 #   run.sh DIR survivors [OPTION...]    tests the survivors of that run again, with the current sources
 #
-#   --sample N      the random seed of the sample (default 1)
+#   --sample N      the random seed of the sample (default: a fresh one)
 #   --mutants N     the size of the sample (default 300)
 #   --seeds N       use the simulator's seeds 1 to N (default 200)
 #   --tests REGEX   use only the test classes whose name contains a match (default: all)
@@ -15,8 +15,8 @@
 # Exit code: 0 if the run is complete, 1 if it failed, 2 if an argument is invalid.
 #
 # A first pass records which tests of core, storage and sim, and which of the simulator's seeds 1 to 200, reach each mutant. Those then run
-# against the mutant, cheapest first, for up to 10 CPU seconds. A failure or a timeout kills it. Tests that plant defects and the tests of
-# other modules do not run.
+# against the mutant, cheapest first, for up to 10 CPU seconds. A test kills it if it fails or takes ten times its usual CPU time plus 4 s,
+# and then passes without the mutant. Tests that plant defects and the tests of other modules do not run.
 set -eu
 
 case "${1:--}" in
@@ -48,7 +48,8 @@ if [ ! -f options ]; then
     cp -R "$here/java" src
     find src/java -name '*.java' >> sources
     javac -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC -encoding UTF-8 -proc:none -g -d classes -cp "$lib/*" @sources
-    printf '%s\n' "$@" > options
+    # A later option overrides an earlier one.
+    printf '%s\n' --sample "$(($(od -An -N4 -tu4 /dev/urandom) % 1000000000))" "$@" > options
 fi
 
 # Exit code 3 asks for a new JVM, because a mutant has damaged the old one. ExitOnOutOfMemoryError has the same code.

@@ -59,7 +59,7 @@ final class Killers {
         List<Killer> killers = new ArrayList<>();
         startNanos = cpuNanos();
         launcher.execute(
-                LauncherDiscoveryRequestBuilder.request()
+                request()
                         .selectors(DiscoverySelectors.selectPackage("io.matriarch.core"))
                         .selectors(DiscoverySelectors.selectPackage("io.matriarch.storage"))
                         .selectors(DiscoverySelectors.selectPackage("io.matriarch.sim"))
@@ -103,11 +103,14 @@ final class Killers {
         }
         SummaryGeneratingListener listener = new SummaryGeneratingListener();
         launcher.execute(
-                LauncherDiscoveryRequestBuilder.request()
-                        .selectors(DiscoverySelectors.selectUniqueId(id))
-                        .build(),
-                listener);
+                request().selectors(DiscoverySelectors.selectUniqueId(id)).build(), listener);
         return listener.getSummary().getTotalFailureCount() == 0;
+    }
+
+    /** JUnit's timeouts measure elapsed time, so a busy machine could fail a test and kill a mutant. */
+    private static LauncherDiscoveryRequestBuilder request() {
+        return LauncherDiscoveryRequestBuilder.request()
+                .configurationParameter("junit.jupiter.execution.timeout.mode", "disabled");
     }
 
     private static long cpuNanos() {

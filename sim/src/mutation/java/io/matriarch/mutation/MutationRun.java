@@ -58,7 +58,7 @@ public final class MutationRun {
     public static void main(String[] arguments) throws Exception {
         Map<String, String> options = new HashMap<>(Map.of(
                 "--sample",
-                "1",
+                "",
                 "--mutants",
                 "300",
                 "--seeds",
@@ -124,7 +124,8 @@ public final class MutationRun {
 
     private List<Mutant> sample() throws IOException {
         List<Mutant> all = mutants.shuffled(number("--sample"));
-        System.out.println("There are " + all.size() + " mutants.");
+        System.out.println(
+                "There are " + all.size() + " mutants. The seed of the sample is " + number("--sample") + ".");
         if (options.get("--survivors-of").isEmpty()) {
             return all.subList(0, Math.min(all.size(), number("--mutants")));
         }
@@ -171,10 +172,9 @@ public final class MutationRun {
         if (status == Status.SURVIVED) {
             return new Result(status, "passed " + count + " of " + reaching.size() + " tests and seeds");
         }
-        // A kill is false if an earlier mutant has left bad static state behind. Only cheap tests are repeated to check
-        // that.
+        // A kill is false if an earlier mutant has left bad static state behind, or if the JVM has become slow.
         Killer killer = reaching.get(count - 1);
-        if (killer.nanos() < 2 * SECOND && attempt(killer) != Status.SURVIVED) {
+        if (attempt(killer) != Status.SURVIVED) {
             System.out.println(killer.shortName() + " also fails without the mutant; restarting the JVM.");
             System.exit(EXIT_RESTART);
         }
