@@ -10,12 +10,24 @@ import java.time.Duration;
 import java.util.Properties;
 
 /**
- * One run of a part. Each attempt has its own directory, so the results of several machines are merged by copying.
+ * One run of a part. Each attempt has its own directory, so the results of several machines are merged by copying. The table needs only
+ * the file {@link #FILE}.
  *
  * @param checks the number of tests, seeds or steps that ran
- * @param seed empty if the part takes no seed
+ * @param summary the part's own description of these checks
+ * @param note the reason for the status
  */
-record Attempt(Path directory, Status status, long checks, Duration duration, String seed, String java, String note) {
+record Attempt(
+        Path directory,
+        String commit,
+        Status status,
+        long checks,
+        Duration duration,
+        Seed seed,
+        String java,
+        String machine,
+        String summary,
+        String note) {
     static final String FILE = "result.properties";
     static final String LOG = "output.log";
 
@@ -29,11 +41,14 @@ record Attempt(Path directory, Status status, long checks, Duration duration, St
             }
             return new Attempt(
                     directory,
+                    commit,
                     Status.valueOf(values.getProperty("status", "")),
                     Long.parseLong(values.getProperty("checks", "")),
                     Duration.ofSeconds(Long.parseLong(values.getProperty("seconds", ""))),
-                    values.getProperty("seed", ""),
+                    new Seed(values.getProperty("seed", ""), Boolean.parseBoolean(values.getProperty("chosen"))),
                     values.getProperty("java", ""),
+                    values.getProperty("machine", ""),
+                    values.getProperty("summary", ""),
                     values.getProperty("note", ""));
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
@@ -42,14 +57,17 @@ record Attempt(Path directory, Status status, long checks, Duration duration, St
         }
     }
 
-    void write(String commit) throws IOException {
+    void write() throws IOException {
         Properties values = new Properties();
         values.setProperty("commit", commit);
         values.setProperty("status", status.name());
         values.setProperty("checks", Long.toString(checks));
         values.setProperty("seconds", Long.toString(duration.toSeconds()));
-        values.setProperty("seed", seed);
+        values.setProperty("seed", seed.value());
+        values.setProperty("chosen", Boolean.toString(seed.isChosen()));
         values.setProperty("java", java);
+        values.setProperty("machine", machine);
+        values.setProperty("summary", summary);
         values.setProperty("note", note);
         Path temporary = directory.resolve(FILE + ".tmp");
         try (Writer writer = Files.newBufferedWriter(temporary)) {

@@ -20,6 +20,11 @@ import javax.xml.stream.XMLStreamReader;
 /** The checks that a part ran, skipped and failed. An exit code of 0 alone does not show that anything was tested. */
 final class Evidence {
     long checks;
+
+    /** The unit of the checks, or the line of the log that counts them. */
+    String summary = "";
+
+    private final Set<String> classes = new TreeSet<>();
     final Set<String> failed = new TreeSet<>();
     final Set<String> skipped = new TreeSet<>();
 
@@ -27,11 +32,7 @@ final class Evidence {
     static Evidence ofLog(Path log, Pattern pattern) throws IOException {
         Evidence evidence = new Evidence();
         try (Stream<String> lines = Files.lines(log, ISO_8859_1)) {
-            lines.map(pattern::matcher)
-                    .filter(Matcher::find)
-                    .forEach(match -> evidence.checks = match.groupCount() == 0
-                            ? evidence.checks + 1
-                            : Long.parseLong(match.group(1).replace(",", "")));
+            lines.forEach(line -> evidence.add(line, pattern));
         }
         return evidence;
     }
@@ -48,7 +49,24 @@ final class Evidence {
                 evidence.skipped.add("the unreadable " + report.getFileName());
             }
         }
+        if (evidence.checks > 0) {
+            evidence.summary = "tests: " + evidence.checks + ", classes: " + evidence.classes.size();
+        }
         return evidence;
+    }
+
+    private void add(String line, Pattern pattern) {
+        Matcher match = pattern.matcher(line);
+        if (!match.find()) {
+            return;
+        }
+        if (match.groupCount() == 0) {
+            checks++;
+            summary = "steps: " + checks;
+        } else {
+            checks = Long.parseLong(match.group(1).replace(",", ""));
+            summary = line.strip().replaceAll("\\s+", " ");
+        }
     }
 
     private void add(XMLStreamReader report) throws XMLStreamException {
@@ -61,6 +79,7 @@ final class Evidence {
                 case "testcase" -> {
                     testClass = String.valueOf(report.getAttributeValue(null, "classname"))
                             .replaceFirst(".*\\.", "");
+                    classes.add(testClass);
                     checks++;
                 }
                 case "skipped" -> {

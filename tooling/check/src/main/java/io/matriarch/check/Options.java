@@ -19,11 +19,14 @@ final class Options {
             resumes. A PART such as 'faults' also selects every 'faults-*'. Default: all.
 
               --commit REV    The commit to test (default: HEAD).
+              --since REV     Also use the results of REV and the commits after it. For
+                              each part, the newest commit with a result counts.
               --budget TIME   Start only parts whose estimate fits into what is left of
                               this time, such as 45m or 2h. A started part keeps its limit.
               --install       Install missing system packages with apt-get. Requires root.
               --again         Also run parts that have a result. Failures stay on record.
-              --seed N        The seed (default: a new one, which is kept until the part passes).
+              --seed N        Repeat a failure. With a chosen seed, a part can fail but not
+                              pass (default: a fresh seed).
               --dir DIR       The directory for results, downloaded tools and the checkout
                               (default: .release-check in the repository).
 
@@ -48,6 +51,7 @@ final class Options {
 
     Action action = Action.RUN;
     String revision = "HEAD";
+    Optional<String> since = Optional.empty();
     Optional<Duration> budget = Optional.empty();
     Optional<String> seed = Optional.empty();
     boolean mayInstall;
@@ -64,6 +68,7 @@ final class Options {
             String word = words.next();
             switch (word) {
                 case "--commit" -> revision = value(word, words);
+                case "--since" -> since = Optional.of(value(word, words));
                 case "--budget" -> budget = Optional.of(Durations.parse(value(word, words), word));
                 case "--seed" -> seed = Optional.of(validSeed(value(word, words)));
                 case "--dir" -> directory = Path.of(value(word, words)).toAbsolutePath();

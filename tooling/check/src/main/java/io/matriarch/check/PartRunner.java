@@ -59,25 +59,26 @@ final class PartRunner {
         return gaps.isEmpty() && exitCode.orElse(1) != 0 ? List.of("failed; see " + output.resolve(Attempt.LOG)) : gaps;
     }
 
-    void run(Part part, String seed, Path output) throws IOException, InterruptedException {
+    void run(Part part, Seed seed, Path output) throws IOException, InterruptedException {
         Path log = output.resolve(Attempt.LOG);
         progress.println(part.name() + ": started, about " + Durations.format(part.estimate()) + "; log: " + log);
         checkout.acquire();
         long startNanos = System.nanoTime();
         // This record, or that of the first failure, remains if the runner is killed.
-        record(output, Verdict.STARTED, 0, startNanos, seed);
+        record(output, Verdict.STARTED, new Evidence(), startNanos, seed);
         FailureScanner failures = new FailureScanner(part, log);
-        OptionalInt exitCode = execute(part, seed, output, () -> {
+        OptionalInt exitCode = execute(part, seed.value(), output, () -> {
             if (failures.scan()) {
-                record(output, failures.verdict(), 0, startNanos, seed);
+                record(output, failures.verdict(), new Evidence(), startNanos, seed);
             }
         });
 
         // The files are moved, so that the next part is not credited with them.
         List<Path> reports = checkout.moveOutput("*-reports/TEST-*.xml", output.resolve("reports"));
         Evidence evidence = part.usesJUnit() ? Evidence.ofReports(reports) : Evidence.ofLog(log, part.evidence());
-        Verdict verdict = judge(part, exitCode, failures.verdict(), evidence, Files.readAllLines(output.resolve(GAPS)));
-        record(output, verdict, evidence.checks, startNanos, seed);
+        Verdict verdict = seed.restrict(
+                judge(part, exitCode, failures.verdict(), evidence, Files.readAllLines(output.resolve(GAPS))));
+        record(output, verdict, evidence, startNanos, seed);
         checkout.moveOutput("*.log", output.resolve("logs"));
         if (verdict.status() == Status.PASSED) {
             Checkout.delete(output.resolve("logs"));
@@ -107,16 +108,20 @@ final class PartRunner {
                 : new Verdict(Status.NOT_RUN, "the checkout changed during the run: " + String.join(", ", changes));
     }
 
-    private void record(Path output, Verdict verdict, long checks, long startNanos, String seed) throws IOException {
+    private void record(Path output, Verdict verdict, Evidence evidence, long startNanos, Seed seed)
+            throws IOException {
         new Attempt(
                         output,
+                        commit,
                         verdict.status(),
-                        checks,
+                        evidence.checks,
                         since(startNanos),
                         seed,
                         System.getProperty("java.version"),
+                        Runtime.getRuntime().availableProcessors() + " CPUs, " + System.getProperty("os.arch"),
+                        evidence.summary,
                         verdict.note())
-                .write(commit);
+                .write();
     }
 
     /** Returns the exit code, or empty if the part was stopped. */

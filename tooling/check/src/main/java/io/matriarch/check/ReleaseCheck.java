@@ -9,8 +9,6 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
-import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
@@ -86,7 +84,9 @@ public final class ReleaseCheck {
         if (!repository.changes().isEmpty()) {
             err.println("Warning: uncommitted changes are not tested. The results are for commit " + commit + ".");
         }
-        Results results = new Results(options.directory, commit);
+        Results results = new Results(
+                options.directory,
+                repository.range(options.since.map(repository::commit).orElse(commit), commit));
         if (options.action != Options.Action.REPORT) {
             if (!System.getProperty("os.name").equals("Linux")) {
                 throw new IllegalArgumentException("The parts require Linux. On this system, run 'mvn verify'.");
@@ -104,8 +104,8 @@ public final class ReleaseCheck {
                 run(selected, runner, options, results);
             }
         }
-        out.print(results.table(selected, false));
-        err.println("All " + all.size() + " parts, with their logs: " + results.writeTable(all));
+        out.print(ResultTable.format(results, selected));
+        err.println("All " + all.size() + " parts, with their logs: " + ResultTable.write(results, all));
         return exitCode(selected, results);
     }
 
@@ -144,21 +144,12 @@ public final class ReleaseCheck {
                 err.println(part.name() + ": " + Durations.format(part.estimate()) + " do not fit into the budget");
             } else {
                 long startNanos = System.nanoTime();
-                runner.run(
-                        part,
-                        part.usesSeed() ? seed(options, results.decisive(part)) : "",
-                        results.newAttemptDirectory(part));
+                Seed seed =
+                        part.usesSeed() ? Seed.next(options.seed, results.attempts(part, results.commit())) : Seed.NONE;
+                runner.run(part, seed, results.newAttemptDirectory(part));
                 spent = spent.plusNanos(System.nanoTime() - startNanos);
             }
         }
-    }
-
-    /** New seeds are above those of {@code mvn verify}, and leave room for counting up in an int. */
-    private static String seed(Options options, Optional<Attempt> earlier) {
-        return options.seed
-                .or(() -> earlier.filter(attempt -> attempt.status() != Status.PASSED)
-                        .map(Attempt::seed))
-                .orElseGet(() -> Integer.toString(new Random().nextInt(1_000_000, 1_000_000_000)));
     }
 
     private static int exitCode(List<Part> parts, Results results) throws IOException {

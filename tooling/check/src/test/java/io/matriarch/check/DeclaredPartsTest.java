@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -89,6 +90,22 @@ class DeclaredPartsTest {
                 .filteredOn(selection -> selects(selection, name))
                 .hasSize(1));
         assertThat(selections).allMatch(selection -> classes.stream().anyMatch(name -> selects(selection, name)));
+    }
+
+    /** Maven ignores a name without a class, and no part selects the rest of these modules. */
+    @Test
+    void longTestClassesOfOtherModules_areExactlyThoseThatThePartsName() throws IOException {
+        String text = Files.readString(PROJECT.resolve(Part.LIST)) + Files.readString(PROJECT.resolve(Part.SCRIPT));
+        List<String> named = Pattern.compile("(?<![\\w*])[A-Z]\\w+Matrix\\b")
+                .matcher(text)
+                .results()
+                .map(MatchResult::group)
+                .toList();
+        List<String> classes = Stream.concat(testClasses("cli").stream(), testClasses("dist").stream())
+                .filter(name -> name.endsWith("Matrix"))
+                .toList();
+        assertThat(named).containsAll(classes);
+        assertThat(named).filteredOn(name -> !classes.contains(name)).isSubsetOf(testClasses("tooling/compat"));
     }
 
     @Test

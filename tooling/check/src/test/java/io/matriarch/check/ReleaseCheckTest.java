@@ -8,7 +8,9 @@ import io.matriarch.junit.VerifyTier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -25,15 +27,15 @@ class ReleaseCheckTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
-            ^ok        ; pass                      ; 0 ; passed | 1     ; ''
-            ^ok (\\d+) ; pass 42                   ; 0 ; passed | 42    ; ''
+            ^ok        ; pass                      ; 0 ; passed | 1     ; steps: 1
+            ^ok (\\d+) ; pass 42                   ; 0 ; passed | 42    ; ok 42
             ^ok (\\d+) ; pass 0                    ; 1 ; failed | 0     ; no test
             ^ok        ; true                      ; 1 ; failed | 0     ; no test
             ^ok        ; broken                    ; 1 ; failed | 1     ; exit code 1
             ^ok        ; exit 77                   ; 1 ; failed | 0     ; exit code 77
             ^ok        ; missing                   ; 3 ; not run | 0    ; frobnicator, install=false
             ^ok        ; inconclusive              ; 3 ; incomplete | 1 ; starved
-            junit      ; report system-out         ; 0 ; passed | 1     ; ''
+            junit      ; report system-out         ; 0 ; passed | 1     ; tests: 1, classes: 1
             junit      ; report system-out skipped ; 3 ; incomplete | 1 ; SomeFaults
             junit      ; report skipped            ; 3 ; incomplete | 0 ; SomeFaults
             junit      ; report skipped failure    ; 1 ; failed | 1     ; SomeFaults
@@ -65,15 +67,91 @@ class ReleaseCheckTest {
     }
 
     @Test
-    void laterPassReplacesAnIncompleteResult_butNotAFailure() throws Exception {
-        var repository = new FakeRepository(directory, part("a", "broken SEED"), part("b", "inconclusive"));
-        repository.run("--seed=17");
+    void laterPassReplacesAnIncompleteResult_butNotAFailure_andEachAttemptHasARow() throws Exception {
+        var repository = new FakeRepository(directory, part("a", "broken"), part("b", "inconclusive"));
+        repository.run();
         repository.fix();
         Run run = repository.run("--again");
-        assertThat(repository.calls()).containsExactly("broken 17", "inconclusive", "broken 17", "inconclusive");
-        assertThat(run.row("a")).contains("| failed |", "| 17 |", "failed, passed");
-        assertThat(run.row("b")).contains("| passed |", "incomplete, passed");
+        assertThat(run.out().replaceAll(" +", " "))
+                .containsSubsequence(
+                        "| a | failed |",
+                        "| (attempt 2 of 2) | passed |",
+                        "| b | passed |",
+                        "| (attempt 1 of 2) | incomplete |",
+                        "starved",
+                        "1 passed, 1 failed, 0 incomplete");
         assertThat(run.exitCode()).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"pass, 2", "broken, 2", "inconclusive, 1", "missing, 1"})
+    void seedIsFreshAfterAPassOrAFailure_andKeptWhileItIsUndecided(String command, int seeds) throws Exception {
+        var repository = new FakeRepository(directory, part("a", command + " SEED"));
+        repository.run();
+        repository.run("--again");
+        assertThat(repository.calls()).hasSize(2);
+        assertThat(Set.copyOf(repository.calls())).hasSize(seeds);
+    }
+
+    @Test
+    void chosenSeedCanFailAPart_butNotPassIt_andIsNeverKept() throws Exception {
+        var repository =
+                new FakeRepository(directory, part("a", "pass SEED"), part("b", "broken SEED"), part("c", "pass"));
+        Run chosen = repository.run("--seed=17");
+        assertThat(chosen.row("a")).contains("| incomplete |", "| 17 |", "--seed");
+        assertThat(chosen.row("b")).contains("| failed |", "| 17 |");
+        assertThat(chosen.row("c")).contains("| passed |");
+        assertThat(repository.run("a", "--again").row("a"))
+                .contains("| passed |")
+                .doesNotContain("| 17 |");
+    }
+
+    @Test
+    void sinceTakesEachPartFromItsNewestCommit_andShowsTheEarlierFailure() throws Exception {
+        var repository = new FakeRepository(directory, part("a", "broken"), part("b", "pass"), part("c", "pass c"));
+        String first = repository.commit();
+        repository.run("a", "b");
+        repository.fix();
+        String fix = repository.commit();
+        repository.run("a");
+        String last = repository.commit();
+        Run run = repository.run("--since", first);
+        assertThat(repository.calls()).containsExactly("broken", "pass", "broken", "pass c");
+        assertThat(run.row("a")).contains("| passed |", fix.substring(0, 9));
+        assertThat(run.row("  (attempt 1 of 2)")).contains("| failed |", first.substring(0, 9));
+        assertThat(run.row("b")).contains("| passed |", first.substring(0, 9));
+        assertThat(run.row("c")).contains("| passed |", last.substring(0, 9));
+        assertThat(run.exitCode()).isZero();
+        assertThat(repository.run("--report", "--since", fix).row("b")).contains("not run");
+        assertThat(repository.run("--report", "--since", last, "--commit", fix).err())
+                .contains("not an ancestor");
+    }
+
+    @Test
+    void sinceDoesNotHideANewFailureBehindAnOldPass_norAnOldFailureBehindAnAttemptWithoutAResult() throws Exception {
+        var repository = new FakeRepository(directory, part("a", "pass"), part("b", "broken"));
+        String first = repository.commit();
+        repository.run();
+        Files.write(repository.root.resolve(Part.LIST), List.of(part("a", "broken"), part("b", "missing")));
+        repository.commit();
+        assertThat(repository.run("--since", first, "--again").out()).contains("0 passed, 2 failed");
+    }
+
+    @Test
+    void resultFilesAloneGiveTheSameTable() throws Exception {
+        var repository = new FakeRepository(directory, part("a", "pass SEED"), part("b", "broken"));
+        String table = repository.run().out();
+        Path state = repository.root.resolve(".release-check");
+        Path copy = directory.resolve("copy");
+        try (Stream<Path> files = Files.walk(state.resolve("results"))) {
+            for (Path file : files.filter(each -> each.endsWith(Attempt.FILE)).toList()) {
+                Path target = copy.resolve(state.relativize(file));
+                Files.createDirectories(target.getParent());
+                Files.copy(file, target);
+            }
+        }
+        assertThat(repository.run("--dir", copy.toString()).out()).isEqualTo(table);
+        assertThat(repository.calls()).hasSize(2);
     }
 
     @Test
@@ -170,7 +248,14 @@ class ReleaseCheckTest {
     void invalidArgumentIsNamed_andNothingRuns() throws Exception {
         var repository = new FakeRepository(directory, part("a", "pass"));
         for (String line : List.of(
-                "a typo", "--typo", "--budget 77", "--budget", "--seed xyz", "--commit typo", "--list --report")) {
+                "a typo",
+                "--typo",
+                "--budget 77",
+                "--budget",
+                "--seed xyz",
+                "--commit typo",
+                "--since typo",
+                "--list --report")) {
             Run run = repository.run(line.split(" "));
             assertThat(run.exitCode()).as(line).isEqualTo(2);
             assertThat(run.err()).contains(line.substring(line.indexOf(' ') + 1));
