@@ -52,7 +52,7 @@ verify() {
     has micromamba || gap "requires micromamba in PATH, to download the Python linters"
     ! has criu || criu check || gap "requires a criu that supports this kernel: 'criu check' fails"
     ready anyway
-    logged mvn clean verify --fail-at-end
+    logged mvn clean verify --fail-at-end "$@"
 }
 
 # The tests with @ReleaseTier.
@@ -62,7 +62,7 @@ release_tier() {
     need_unpacked etcd etcd-server
     need_unpacked etcdctl etcd-client
     ready anyway
-    logged mvn verify -Prelease-tier -Dmatriarch.quick --fail-at-end
+    logged mvn verify -Prelease-tier -Dmatriarch.quick --fail-at-end "$@"
 }
 
 # unit MODULE CLASSES [OPTION...]: some tests of any tier, with options for a longer run.
@@ -179,14 +179,11 @@ spin_model() {
     logged core/src/spin/check.sh
 }
 
-# Some mutants are equivalent to the original, so the bound leaves room for the variation between samples.
 mutation() {
-    local killed least=270
     ready
     logged sim/src/mutation/run.sh "$work" --sample "$1" --mutants 300
     cp "$work/results.tsv" "$CHECK_OUTPUT"
-    killed=$(grep -c -E '^(KILLED|TIMED_OUT)' "$work/results.tsv")
-    [ "$killed" -ge $least ] || { echo "The tests kill $killed mutants, but must kill $least. See results.tsv."; return 1; }
+    java tooling/check/src/main/java/io/matriarch/check/KillRate.java "$work/results.tsv"
 }
 
 soak() {
@@ -199,12 +196,12 @@ soak_examples() {
     soak "$@" --examples python,go,node --processes 6
 }
 
-# overload SERVERS SEEDS: ZooKeeper runs only the seeds in which Matriarch limited a client. The final report judges all results.
+# overload SERVERS SEED COUNT: ZooKeeper runs only the seeds in which Matriarch limited a client. The final report judges all results.
 overload() {
     local script=tooling/compat/src/trial/overload.sh seeds control=()
     ready
     build tooling/compat
-    overload_pass matriarch "$1" "$2"
+    overload_pass matriarch "$1" "$2-$(($2 + $3 - 1))"
     seeds=$(sed -n 's/.* need a control (--seeds \([0-9,]*\))$/\1/p' "$work/matriarch.txt")
     if [ -n "$seeds" ]; then
         # A seed that ZooKeeper fails is not a failure of the part.
@@ -345,7 +342,7 @@ compare_scripts() {
     need_upstream apache/lib "an unpacked binary release of ZooKeeper 3.9"
     ready
     build dist
-    logged dist/src/trial/compare.sh "$CHECK_TOOLS/upstream/apache"
+    logged dist/src/trial/compare.sh "$CHECK_TOOLS/upstream/apache" "$1"
 }
 
 libraries() {

@@ -24,7 +24,7 @@ import java.util.stream.LongStream;
  */
 final class DefectAssertions {
     private static final int SEEDS = 200;
-    private static final long FIRST_SEED = Long.getLong("matriarch.seed", 1);
+    private static final long FIRST_SEED = Long.getLong("matriarch.sim.seed", 1);
     private static final boolean IS_MEASURED = Boolean.getBoolean("matriarch.sim.power");
     private static final int RATE_RUNS = Integer.getInteger("matriarch.sim.rate", 0);
 

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
  */
 class NonInterferenceTest {
     private static final int SEEDS = Integer.getInteger("matriarch.seeds", 40);
+    private static final int FIRST_SEED = Integer.getInteger("matriarch.seed", 0);
     private static final int ROUNDS = 300;
 
     private final Set<OpType> succeeded = EnumSet.noneOf(OpType.class);
@@ -38,7 +39,7 @@ class NonInterferenceTest {
 
     @Test
     void repliesAndEvents_doNotDependOnTheOtherApplication() {
-        for (int seed = 0; seed < SEEDS; seed++) {
+        for (int seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
             assertThat(firstDifference(seed, SharedServer::new))
                     .as("seed %d", seed)
                     .isNull();

@@ -29,11 +29,12 @@ import org.junit.jupiter.params.provider.MethodSource;
  * </ul>
  *
  * <p>By default, it runs three setups. {@code -Dmatriarch.seeds=N} runs all eight with N seeds: three and five servers, a killed or
- * powered-off leader, with and without writers.
+ * powered-off leader, with and without writers. {@code -Dmatriarch.seed} is the first seed.
  */
 @ReleaseTier
 class FailoverFaultsTest {
     private static final int SEEDS = Integer.getInteger("matriarch.seeds", 0);
+    private static final long FIRST_SEED = Long.getLong("matriarch.seed", 1);
     private static final long GOAL_MILLIS = 2_000;
 
     /**
@@ -45,12 +46,12 @@ class FailoverFaultsTest {
     static Stream<Setup> setups() {
         if (SEEDS == 0) {
             return Stream.of(
-                    new Setup(1, 3, FailoverFault.KILL, 3),
-                    new Setup(2, 3, FailoverFault.POWER_LOSS, 0),
-                    new Setup(3, 5, FailoverFault.KILL, 1));
+                    new Setup(FIRST_SEED, 3, FailoverFault.KILL, 3),
+                    new Setup(FIRST_SEED + 1, 3, FailoverFault.POWER_LOSS, 0),
+                    new Setup(FIRST_SEED + 2, 5, FailoverFault.KILL, 1));
         }
         List<Setup> setups = new ArrayList<>();
-        LongStream.rangeClosed(1, SEEDS).forEach(seed -> {
+        LongStream.range(FIRST_SEED, FIRST_SEED + SEEDS).forEach(seed -> {
             for (FailoverFault crash : List.of(FailoverFault.KILL, FailoverFault.POWER_LOSS)) {
                 IntStream.of(3, 5).forEach(servers -> {
                     setups.add(new Setup(seed, servers, crash, 0));

@@ -45,7 +45,7 @@ class BackupFaults {
                 start("kills-" + isZooKeeper, isZooKeeper ? Flavor.APACHE : Servers.underTest(), 256);
         Path root = directory.resolve("backup");
         String[] options = {"--servers", ensemble.connectString(), "--snapshot-every", "1ms", "--retain", "5s"};
-        Random random = new Random(1);
+        Random random = new Random(Long.getLong("matriarch.seed", 1));
         try (Writer writer = new Writer(ensemble.connectString(), "/writer")) {
             for (int round = 0; round < 12; round++) {
                 try (BackupProcess backup = new BackupProcess(root, options)) {

@@ -16,6 +16,8 @@ class LeaseOverlapTest {
     /** The minimum that an ensemble guarantees: a session outlives its last sign of life by three quarters of its timeout. */
     private static final int GUARANTEED_MILLIS = ElectionWorld.TIMEOUT_MILLIS * 3 / 4;
 
+    private static final long FIRST_SEED = Long.getLong("matriarch.seed", 1);
+
     private static void atRandom(int seeds, int candidates, int shortestLifeMillis, boolean isMakingWay, int[] grants) {
         atRandom(seeds, candidates, shortestLifeMillis, isMakingWay, ElectionWorld.Witnesses.NONE, grants);
     }
@@ -27,7 +29,7 @@ class LeaseOverlapTest {
             boolean isMakingWay,
             ElectionWorld.Witnesses witnesses,
             int[] grants) {
-        for (int seed = 1; seed <= seeds; seed++) {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + seeds; seed++) {
             Random random = new Random(seed);
             ElectionWorld world = new ElectionWorld(
                     candidates, shortestLifeMillis, ElectionWorld.TIMEOUT_MILLIS / 16, false, isMakingWay, witnesses);

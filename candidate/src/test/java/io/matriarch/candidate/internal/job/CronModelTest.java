@@ -70,7 +70,7 @@ class CronModelTest {
         "Pacific/Kwajalein,   1969, 23 hours are repeated"
     })
     void schedule_isDueWhenTheDaemonRunsTheJob(ZoneId zone, int year, String change) {
-        Random random = new Random(zone.getId().hashCode());
+        Random random = new Random(zone.getId().hashCode() + Long.getLong("matriarch.seed", 0));
         List<ZoneOffsetTransition> transitions = transitions(zone, year);
         assertThat(transitions).as(change).isNotEmpty();
         for (ZoneOffsetTransition transition : transitions) {

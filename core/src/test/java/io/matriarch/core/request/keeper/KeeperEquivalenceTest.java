@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Test;
  */
 class KeeperEquivalenceTest {
     private static final int SEEDS = Integer.getInteger("matriarch.seeds", 60);
+    private static final int FIRST_SEED = Integer.getInteger("matriarch.seed", 0);
     private static final Request NOTHING = new Request.Check("/", -1);
     private static final Request FAILURE = new Request.Check("/never", -1);
 
@@ -44,7 +45,7 @@ class KeeperEquivalenceTest {
 
     @Test
     void eachOperationEqualsItsStandardRequests() {
-        for (int seed = 0; seed < SEEDS; seed++) {
+        for (int seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
             random = new Random(seed);
             keeper = KeeperOperationsTest.serving(
                             ZnodeConfig.DEFAULT.withKeeper(true), WriteFixtures.NO_LIMIT, MemoryBudget.UNLIMITED)
