@@ -1,7 +1,7 @@
 package io.matriarch.backup.agent;
 
-import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.discovery.CannotVerifyException;
+import io.matriarch.admin.observer.LeaderSearch;
 import io.matriarch.admin.observer.ObserverConnection;
 import io.matriarch.admin.observer.QuorumConnector;
 import io.matriarch.backup.archive.BackupManifest;
@@ -9,9 +9,6 @@ import io.matriarch.wire.MalformedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -30,30 +27,20 @@ final class BackupAgent {
 
     private static final int MAX_INCONSISTENT_TREES = 2;
     private static final int MAX_ATTEMPTS_ONCE = 5;
-    private static final int REDISCOVER_EVERY_FAILURES = 5;
-    private static final long FIRST_RETRY_MILLIS = 50;
-    private static final long MAX_RETRY_MILLIS = 500;
-
-    /** After this many consecutive failures, the cause is not an election, and retries slow down. */
-    private static final int PROMPT_RETRIES = 60;
-
-    private static final long SLOW_RETRY_MILLIS = 5_000;
+    private static final long FIRST_DISK_RETRY_MILLIS = 500;
     private static final long MAX_DISK_RETRY_MILLIS = 300_000;
 
     private final BackupDirectory directory;
-    private final BackupSource source;
+    private final LeaderSearch search;
     private final BackupSettings settings;
     private final BackupListener listener;
     private final Consumer<BackupManifest> onManifest;
     private final CountDownLatch stopped = new CountDownLatch(1);
     private volatile @Nullable ObserverConnection connection;
     private BackupCatalog catalog;
-    private BackupSource.@Nullable Target target;
-    private long lastLeader = -1;
     private boolean wantsTree;
     private boolean isTreeOnlyProof;
     private int inconsistentTrees;
-    private int failures;
     private int diskFailures;
 
     /** Opens the backup. {@code onManifest} receives its manifest now and after each change. */
@@ -65,7 +52,7 @@ final class BackupAgent {
             Consumer<BackupManifest> onManifest)
             throws IOException {
         this.directory = directory;
-        this.source = source;
+        this.search = new LeaderSearch(source);
         this.settings = settings;
         this.listener = listener;
         this.onManifest = onManifest;
@@ -111,14 +98,10 @@ final class BackupAgent {
 
     /** Uses one connection to the leader. Returns whether a one-shot backup is complete. */
     private boolean attempt() throws CannotVerifyException, InterruptedException {
-        BackupSource.Target servers = target();
+        LeaderSearch.Target servers = search.target();
         long ownId = ThreadLocalRandom.current().nextLong(MIN_ID, 2 * MIN_ID);
-        // A diagnosis takes time, which would delay the first retries after a failover.
-        boolean diagnoses = failures >= MAX_ATTEMPTS_ONCE - 1 || (settings.isFollowing() && lastLeader < 0);
-        ObserverConnection leader = ObserverConnection.join(
-                inOrder(servers), ownId, source.connector(servers, diagnoses), joined -> joined);
+        ObserverConnection leader = search.join(servers, ownId, settings.isFollowing(), joined -> joined);
         connection = leader;
-        lastLeader = leader.leaderSid();
         BackupWriter writer = new BackupWriter(directory, catalog, settings, listener);
         // The connection closes first, so that the leader does not wait for the disk.
         try (writer;
@@ -155,7 +138,7 @@ final class BackupAgent {
         long startMillis = catalog.manifest().currentMillis();
         stream.follow(connector.timeoutMillis(), () -> {
             if (catalog.manifest().currentMillis() != startMillis) {
-                failures = 0;
+                search.succeeded();
                 diskFailures = 0;
             }
             onManifest.accept(catalog.manifest());
@@ -163,41 +146,14 @@ final class BackupAgent {
         return false;
     }
 
-    private BackupSource.Target target() throws CannotVerifyException {
-        BackupSource.Target known = target;
-        if (known != null && failures % REDISCOVER_EVERY_FAILURES != REDISCOVER_EVERY_FAILURES - 1) {
-            return known;
-        }
-        try {
-            BackupSource.Target found = source.find();
-            target = found;
-            return found;
-        } catch (CannotVerifyException e) {
-            if (known == null) {
-                throw e;
-            }
-            return known;
-        }
-    }
-
-    /** Puts the previous leader last. If its host is down, connecting to it takes the whole timeout. */
-    private Map<Long, List<Address>> inOrder(BackupSource.Target servers) {
-        Map<Long, List<Address>> ordered = new LinkedHashMap<>(servers.members().quorumAddresses());
-        List<Address> previous = ordered.remove(lastLeader);
-        if (previous != null) {
-            ordered.put(lastLeader, previous);
-        }
-        return ordered;
-    }
-
     private void retryAfter(String problem) throws InterruptedException {
-        failures++;
+        int failures = search.failed();
         if (!settings.isFollowing() && failures >= MAX_ATTEMPTS_ONCE) {
             throw new BackupException(problem);
         } else if (settings.isFollowing() && stopped.getCount() > 0) {
             listener.retrying(problem, failures);
         }
-        pause(failures > PROMPT_RETRIES ? SLOW_RETRY_MILLIS : doubled(FIRST_RETRY_MILLIS, failures, MAX_RETRY_MILLIS));
+        pause(search.retryMillis());
     }
 
     /** Returns to the state in the manifest on disk, and frees what space it can. */
@@ -219,11 +175,7 @@ final class BackupAgent {
         }
         listener.warning(problem + " Retrying.");
         // Each retry may cost the leader a snapshot.
-        pause(doubled(MAX_RETRY_MILLIS, ++diskFailures, MAX_DISK_RETRY_MILLIS));
-    }
-
-    private static long doubled(long firstMillis, int attempt, long maxMillis) {
-        return Math.min(maxMillis, firstMillis << Math.min(attempt - 1, Short.SIZE));
+        pause(LeaderSearch.doubled(FIRST_DISK_RETRY_MILLIS, ++diskFailures, MAX_DISK_RETRY_MILLIS));
     }
 
     private void pause(long millis) throws InterruptedException {

@@ -5,6 +5,8 @@ import io.matriarch.admin.connection.Network;
 import io.matriarch.admin.discovery.CannotVerifyException;
 import io.matriarch.admin.discovery.EnsembleMembers;
 import io.matriarch.admin.discovery.LeaseWaitProbe;
+import io.matriarch.admin.observer.LeaderSearch;
+import io.matriarch.admin.observer.LeaderSearch.Target;
 import io.matriarch.admin.observer.QuorumConnector;
 import io.matriarch.server.config.ToolConfig;
 import java.nio.file.Path;
@@ -13,15 +15,12 @@ import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the servers to back up. */
-public final class BackupSource {
+public final class BackupSource implements LeaderSearch.Source {
     private final @Nullable Path config;
     private final ToolConfig.@Nullable Observer observer;
     private final List<Address> named;
     private final Network network;
     private final BackupListener listener;
-
-    /** The servers and the credentials for their quorum ports. */
-    record Target(EnsembleMembers members, QuorumConnector connector) {}
 
     /**
      * Takes the members from the file {@code config}, or from the {@code named} servers if that is null.
@@ -51,15 +50,15 @@ public final class BackupSource {
         }
     }
 
-    /** Is called again after failures, because members and certificates change. */
-    Target find() throws CannotVerifyException {
+    @Override
+    public Target find() throws CannotVerifyException {
         return new Target(
                 config != null ? EnsembleMembers.read(config, network.access().isSecure()) : members(),
                 QuorumConnector.of(observer, network));
     }
 
-    /** Returns the connector for one attempt, with the certificates that the files hold now. */
-    QuorumConnector connector(Target target, boolean diagnoses) {
+    @Override
+    public QuorumConnector connector(Target target, boolean diagnoses) {
         QuorumConnector connector = target.connector().withRenewedKeys(observer);
         List<Address> clientPorts =
                 named.isEmpty() ? List.copyOf(target.members().clientAddresses().values()) : named;
