@@ -28,6 +28,14 @@ class BrokenElectionsTest {
                 .isCaught(Defect.answers("election.CandidateFilter.isCandidate", true));
     }
 
+    /** ELECTION-3.13. */
+    @Test
+    void aDecliningLeaderThatStaysAmongZooKeeperServersIsCaught() {
+        DefectAssertions.in(Focus.MIXED_ELECTIONS)
+                .by(Invariant.PROGRESS)
+                .isCaught(Defect.answers("zab.leader.PreferredLeader.isResignationDue", false));
+    }
+
     /** ZOOKEEPER-975. */
     @Test
     void aDecisionBecauseAllAnsweredIsCaught() {

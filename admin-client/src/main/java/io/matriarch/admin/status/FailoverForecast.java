@@ -23,6 +23,13 @@ public record FailoverForecast(
         @Nullable ServerReport successor, @Nullable ServerReport preferred, List<Long> pastMicros, long silenceMillis) {
     private static final int MAX_PAST = 20;
 
+    /** A server that is configured not to lead wins only with a newer history (ELECTION-3.13). */
+    private static final Comparator<ServerReport> BY_CANDIDACY = Comparator.comparingLong(ServerReport::epoch)
+            .thenComparing(ServerReport::zxid)
+            .thenComparing(
+                    server -> server.standing() == null || server.standing().stands())
+            .thenComparing(ServerReport.BY_VOTE);
+
     /** Like {@link #of(EnsembleReport, ServerReport, Collection)}, but returns null if too few servers were queried. */
     public static @Nullable FailoverForecast ifKnown(EnsembleReport ensemble, Collection<String> journals) {
         return ensemble.leader() == null ? null : afterPast(ensemble, PastElections.tookMicros(journals));
@@ -54,9 +61,8 @@ public record FailoverForecast(
 
     private static FailoverForecast judge(EnsembleReport ensemble, ServerReport leader, List<Long> took) {
         List<ServerReport> left = ensemble.servingVotersWithout(leader);
-        ServerReport successor = ensemble.isQuorum(left)
-                ? left.stream().max(ServerReport.BY_VOTE).orElse(null)
-                : null;
+        ServerReport successor =
+                ensemble.isQuorum(left) ? left.stream().max(BY_CANDIDACY).orElse(null) : null;
         List<Long> past = took.subList(Math.max(0, took.size() - MAX_PAST), took.size()).stream()
                 .sorted()
                 .toList();

@@ -141,7 +141,13 @@ class StatusTest {
         return server(sid, PeerState.FOLLOWING, true, ZXID, priority, stands);
     }
 
-    /** Votes know no preference; whoever is elected hands over. */
+    @Test
+    void aServerThatMustNotLeadLosesATie() {
+        assertThat(successor(apache(1, PeerState.FOLLOWING, "3.9.5", ZXID), ranked(2, 0, false), leading(3, ZXID)))
+                .isEqualTo(1);
+    }
+
+    /** Votes know no priority; whoever is elected hands over. */
     @Test
     void theWinnerTransfersLeadershipToAPreferredServer() {
         assertThat(successor(ranked(1, 9, true), ranked(2, 0, true), leading(3, ZXID)))
@@ -167,7 +173,8 @@ class StatusTest {
                         .text(leading(3, ZXID)))
                 .contains("server 2 would lead;")
                 .contains("transfer leadership to server 1", "10 ticks");
-        assertThat(forecast(ensemble(ranked(1, 0, true), ranked(2, 0, false), leading(3, ZXID)))
+        ServerReport ahead = server(2, PeerState.FOLLOWING, true, ZXID + 1, 0, false);
+        assertThat(forecast(ensemble(ranked(1, 0, true), ahead, leading(3, ZXID + 1)))
                         .text(leading(3, ZXID)))
                 .contains("matriarch.leader.stands=false", "server 1 immediately");
     }

@@ -21,10 +21,12 @@ final class CandidateFilter {
     private final RoundVotes heard;
 
     private final Set<ServerId> tracedAsPassedOver = new TreeSet<>();
-    private Candidacy candidacy = Candidacy.STANDING;
+    private Candidacy candidacy;
 
     /** This server yields at most once in an election, so that yielding cannot prevent a result. */
     private enum Candidacy {
+        /** This server is configured not to lead, and waits for another candidate (ELECTION-3.13). */
+        DECLINED,
         STANDING,
         YIELDED,
         RESUMED
@@ -36,9 +38,10 @@ final class CandidateFilter {
         this.verifier = election.verifier();
         this.ownVote = ownVote;
         this.heard = heard;
+        this.candidacy = election.stands() ? Candidacy.STANDING : Candidacy.DECLINED;
     }
 
-    /** The initial vote of each round: for this server, or for nobody while followers could not connect to it. */
+    /** The initial vote of each round: for this server, or for nobody while it is not a candidate. */
     Vote first() {
         if (!verifier.isVoter(self) || ownVote.isAbstention() || isSelf()) {
             return ownVote;
@@ -51,10 +54,20 @@ final class CandidateFilter {
         return Vote.ofNonVoter(ownVote.zxid(), ownVote.peerEpoch());
     }
 
-    /** Whether this server is a candidate: it believes that followers can connect to it, or it is a quorum on its own. */
+    /** Whether this server is a candidate: it wants to lead and believes that followers can reach it, or it is a quorum on its own. */
     boolean isSelf() {
         boolean isReachable = election.canBeFollowed() && !election.passedOver().contains(self);
-        return (isReachable && candidacy != Candidacy.YIELDED) || verifier.isQuorum(self::equals);
+        boolean isWilling = candidacy == Candidacy.STANDING || candidacy == Candidacy.RESUMED;
+        return (isReachable && isWilling) || verifier.isQuorum(self::equals);
+    }
+
+    /**
+     * Whether a quorum is looking, so that this server must lead if it has no candidate. A server that has only declined is able to lead,
+     * so it does not wait for voters that have no candidate either.
+     */
+    boolean isQuorumWaiting() {
+        return verifier.isQuorum(
+                voter -> heard.isLooking(voter) || (candidacy == Candidacy.DECLINED && heard.lacksCandidate(voter)));
     }
 
     /**
@@ -93,7 +106,13 @@ final class CandidateFilter {
     /** Makes this server a candidate again, because no other server can lead. */
     void readmitSelf() {
         election.passedOver().readmit(self);
+        stopDeclining();
         candidacy = candidacy == Candidacy.YIELDED ? Candidacy.RESUMED : candidacy;
+    }
+
+    /** Also called if a voter still votes for this server. A ZooKeeper server ignores abstentions, so it would keep that vote. */
+    void stopDeclining() {
+        candidacy = candidacy == Candidacy.DECLINED ? Candidacy.STANDING : candidacy;
     }
 
     boolean isPassedOver(ServerId candidate) {

@@ -204,7 +204,7 @@ public final class FastElectionAttempt implements ElectionAttempt {
      * will not lead, and would win the next round again.
      */
     private RecordedInput recordVoteForNonVoter(Now now, ServerId from, long round) {
-        roundVotes.remove(from);
+        roundVotes.noteWithoutCandidate(from);
         if (!candidate().equals(from) || round < election.round()) {
             return RecordedInput.FACTS;
         }
@@ -219,7 +219,7 @@ public final class FastElectionAttempt implements ElectionAttempt {
         }
         election.passedOver().heardOfNoCandidate();
         roundVotes.noteUp(from);
-        roundVotes.remove(from);
+        roundVotes.noteWithoutCandidate(from);
         return new Abstention(from, round);
     }
 
@@ -245,6 +245,9 @@ public final class FastElectionAttempt implements ElectionAttempt {
             return defer(from, received);
         }
         boolean isOutdated = received.round() < election.round();
+        if (!isOutdated && received.vote().equals(ownVote)) {
+            candidates.stopDeclining();
+        }
         String problem = isOutdated ? null : whyCannotLeadWith(received.vote());
         if (problem != null) {
             election.setRound(received.round()); // the sender gives up that vote only for a round above its own

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FastLeaderElection implements Election {
     private final ServerId self;
+    private final boolean stands;
     private final Membership membership;
     private final ElectionTiming timing;
     private final EffectSink out;
@@ -40,12 +41,19 @@ public final class FastLeaderElection implements Election {
     /**
      * Creates the election state in round 0.
      *
+     * @param stands false if this server is a candidate only when no other server can lead
      * @param membership supplies the committed configuration that each notification carries
      * @param random the source of resend jitter
      */
     public FastLeaderElection(
-            ServerId self, Membership membership, ElectionTiming timing, EffectSink out, Random random) {
+            ServerId self,
+            boolean stands,
+            Membership membership,
+            ElectionTiming timing,
+            EffectSink out,
+            Random random) {
         this.self = self;
+        this.stands = stands;
         this.membership = membership;
         this.timing = timing;
         this.out = out;
@@ -162,6 +170,10 @@ public final class FastLeaderElection implements Election {
 
     ServerId self() {
         return self;
+    }
+
+    boolean stands() {
+        return stands;
     }
 
     Membership membership() {

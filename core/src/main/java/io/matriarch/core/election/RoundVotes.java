@@ -19,6 +19,9 @@ final class RoundVotes {
     private final QuorumVerifier verifier;
     private final Map<ServerId, ReceivedVote> heard = new TreeMap<>();
     private final Set<ServerId> knownDown = new TreeSet<>();
+
+    /** The voters that were looking during this round, with a vote for nobody or for a server that is not a voter here. */
+    private final Set<ServerId> withoutCandidate = new TreeSet<>();
     /** The servers that have sent FOLLOWERINFO to this server's quorum port. */
     private Set<ServerId> connected = Set.of();
     /** The end of the final wait for a better vote (ELECTION-F3). It is Long.MAX_VALUE exactly when no quorum agrees. */
@@ -35,6 +38,7 @@ final class RoundVotes {
     /** Discards all votes, which are valid only in their own round (ELECTION-3.6). */
     void clear() {
         heard.clear();
+        withoutCandidate.clear();
     }
 
     void put(ServerId from, ReceivedVote received) {
@@ -44,6 +48,16 @@ final class RoundVotes {
     /** Discards the vote of a server whose latest notification does not belong to this round. */
     void remove(ServerId from) {
         heard.remove(from);
+    }
+
+    /** Discards the vote of a looking server whose latest notification names no candidate that counts here. */
+    void noteWithoutCandidate(ServerId from) {
+        heard.remove(from);
+        withoutCandidate.add(from);
+    }
+
+    boolean lacksCandidate(ServerId voter) {
+        return withoutCandidate.contains(voter);
     }
 
     Map<ServerId, ReceivedVote> byVoter() {

@@ -75,7 +75,7 @@ final class VoteSelector {
         if (!vote.isAbstention() || ownVote.isAbstention()) {
             return;
         }
-        boolean isLast = election.canBeFollowed() && election.verifier().isQuorum(roundVotes::isLooking);
+        boolean isLast = election.canBeFollowed() && candidates.isQuorumWaiting();
         if (candidates.isSelf() || isLast) {
             candidates.readmitSelf();
             adopt(now, ownVote, ownVote.ruleOver(vote), election.self());

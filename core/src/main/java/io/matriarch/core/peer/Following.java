@@ -68,6 +68,7 @@ final class Following implements Role {
     public void leave(String reason) {
         if (learner.isServing()) {
             zab.joinTimeout().served();
+            zab.resignationDelay().followed();
         }
         zab.gate().forgetPromises();
         learner.leave(reason);

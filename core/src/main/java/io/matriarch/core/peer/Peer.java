@@ -99,6 +99,7 @@ public final class Peer {
         zab = ZabContext.of(
                 config.self,
                 config.standing,
+                config.resignationDelay(),
                 config.hasConditionalCommits,
                 configurations,
                 config.limits(),

@@ -21,6 +21,7 @@ import io.matriarch.core.zab.Limits;
 import io.matriarch.core.zab.ObserverConfig;
 import io.matriarch.core.zab.ReplicationConfig;
 import io.matriarch.core.zab.Standing;
+import io.matriarch.core.zab.role.ResignationDelay;
 import io.matriarch.wire.ServerId;
 import java.util.List;
 import java.util.Random;
@@ -161,8 +162,13 @@ public final class PeerConfig {
             case POLLS -> new LeaderElection(membership, out, random);
             case DATAGRAMS -> new AuthFastLeaderElection(membership, false, out, random);
             case CHALLENGED_DATAGRAMS -> new AuthFastLeaderElection(membership, true, out, random);
-            case FAST -> new FastLeaderElection(self, membership, electionTiming, out, random);
+            case FAST -> new FastLeaderElection(self, standing.stands(), membership, electionTiming, out, random);
         };
+    }
+
+    /** The legacy algorithms ignore the preference, and would elect this server again. */
+    ResignationDelay resignationDelay() {
+        return new ResignationDelay(!standing.stands() && electionAlgorithm == ElectionAlgorithm.FAST);
     }
 
     Limits limits() {

@@ -1,8 +1,8 @@
 package io.matriarch.core.zab;
 
 /**
- * A server's configured leadership preference (docs/guide/elections.md). It does not affect votes. The elected server leads, and transfers
- * leadership to a preferred server once that server has caught up.
+ * A server's configured leadership preference (docs/guide/elections.md). The priority does not affect votes. The elected server leads, and
+ * transfers leadership to a preferred server once that server has caught up.
  *
  * @param priority 0 to 255; among eligible servers, a higher priority is preferred
  * @param stands whether the server is eligible; if false, it leads only while no other server can

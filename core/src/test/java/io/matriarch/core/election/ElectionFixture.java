@@ -46,7 +46,16 @@ final class ElectionFixture {
     }
 
     ElectionFixture(Membership membership) {
-        election = new FastLeaderElection(membership.self(), membership, TIMING, effects::add, new Random(7));
+        this(membership, true);
+    }
+
+    private ElectionFixture(Membership membership, boolean stands) {
+        election = new FastLeaderElection(membership.self(), stands, membership, TIMING, effects::add, new Random(7));
+    }
+
+    /** A server that is configured not to lead. */
+    static ElectionFixture declining(long self, int voters) {
+        return new ElectionFixture(new ElectionFixture(self, voters).election.membership(), false);
     }
 
     /** The voters, and ourselves as an observer if we are none of them. */

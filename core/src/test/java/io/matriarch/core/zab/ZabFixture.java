@@ -14,6 +14,7 @@ import io.matriarch.core.zab.log.Configurations;
 import io.matriarch.core.zab.log.DurabilityGate;
 import io.matriarch.core.zab.log.Epochs;
 import io.matriarch.core.zab.log.History;
+import io.matriarch.core.zab.role.ResignationDelay;
 import io.matriarch.core.zab.role.ZabContext;
 import io.matriarch.wire.ServerId;
 import java.util.Random;
@@ -33,6 +34,7 @@ public final class ZabFixture {
         return ZabContext.of(
                 self,
                 Standing.DEFAULT,
+                new ResignationDelay(false),
                 false,
                 configurations,
                 Limits.ofTicks(100, 10, 4),

@@ -266,10 +266,22 @@ record WorldPlan(
                 .toList();
     }
 
-    /** Returns whether this server has the highest leader priority. Always true in runs where priorities cannot be enforced. */
+    /**
+     * Returns whether this server may remain the leader. Without ZooKeeper servers, it must have the highest priority. With them, a server
+     * that must not lead gives way to a majority that may.
+     */
     boolean isPreferred(int sid) {
-        boolean isDecided = apache.isEmpty() && !isReconfigurable && weights.isEmpty();
-        return !isDecided || IntStream.rangeClosed(1, voters).allMatch(other -> rankOf(other) <= rankOf(sid));
+        if (isReconfigurable || !weights.isEmpty()) {
+            return true;
+        } else if (apache.isEmpty()) {
+            return IntStream.rangeClosed(1, voters).allMatch(other -> rankOf(other) <= rankOf(sid));
+        }
+        return mayLead(sid)
+                || IntStream.rangeClosed(1, voters).filter(this::mayLead).count() <= voters / 2;
+    }
+
+    private boolean mayLead(int sid) {
+        return apache.containsKey(sid) || standings.get(sid - 1).stands();
     }
 
     private int rankOf(int sid) {

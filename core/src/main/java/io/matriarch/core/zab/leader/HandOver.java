@@ -47,7 +47,7 @@ public final class HandOver {
     /** The timeout for preparation. Slower servers connect after they receive "go". */
     private static final int PREPARE_MILLIS = 500;
     /** The timeout for committing the outstanding proposals. After it, the transfer is aborted and this leader resumes. */
-    private static final int DRAIN_MILLIS = 1_000;
+    static final int DRAIN_MILLIS = 1_000;
     /** The timeout for the learners to disconnect. A learner that missed "go" starts a normal election. */
     private static final int LEAVE_MILLIS = 500;
 

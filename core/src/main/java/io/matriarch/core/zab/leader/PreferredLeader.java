@@ -2,12 +2,14 @@ package io.matriarch.core.zab.leader;
 
 import io.matriarch.core.port.Now;
 import io.matriarch.core.zab.Standing;
+import io.matriarch.core.zab.role.ResignationDelay;
 import io.matriarch.wire.ServerId;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Finds a server that should replace this leader: one with a higher {@link Standing} that has been up to date for a while. The replacement
- * uses a {@link HandOver}, not an election.
+ * uses a {@link HandOver} if possible, and otherwise a {@link Resignation}.
  */
 public final class PreferredLeader {
     /** The time for which a preferred server must have been up to date, so that a flapping server does not repeatedly take over. */
@@ -27,22 +29,38 @@ public final class PreferredLeader {
         this.nextNanos = now.plusMillis(tickMillis);
     }
 
-    /** The server to transfer leadership to now; null if there is none. The check runs once per tick. */
-    @Nullable
-    ServerId due(Now now) {
+    /** Returns true at most once per tick. */
+    boolean isCheckDue(Now now) {
         if (!now.isAtOrAfter(nextNanos)) {
-            return null;
+            return false;
         }
         nextNanos = now.plusMillis(tickMillis);
+        return true;
+    }
+
+    /** The server to transfer leadership to now; null if there is none. */
+    @Nullable
+    ServerId best(Now now) {
         // A leader that is configured not to lead transfers as soon as possible.
-        long stableMillis = standing.stands() ? (long) STABLE_TICKS * tickMillis : 0;
+        int ticks = standing.stands() ? STABLE_TICKS : 0;
         return successors
                 .ableToLead(null)
                 .filter(learner -> learner.link.standing().rank() > standing.rank())
-                .filter(learner -> !learner.isBehind && now.millisSince(learner.sinceNanos) >= stableMillis)
+                .filter(learner -> isStable(learner, now, ticks))
                 .max(Successors.BEST)
                 .map(learner -> learner.link.sid)
                 .orElse(null);
+    }
+
+    /** Whether this leader should step down for an election, because the other voters have long been able to hold one. */
+    boolean isResignationDue(Now now, ResignationDelay delay) {
+        OptionalInt factor = delay.factor();
+        return factor.isPresent()
+                && successors.canElect(follower -> isStable(follower, now, factor.getAsInt() * STABLE_TICKS));
+    }
+
+    private boolean isStable(ActiveLearner learner, Now now, int ticks) {
+        return !learner.isBehind && now.millisSince(learner.sinceNanos) >= (long) ticks * tickMillis;
     }
 
     /** Backs off after a failed transfer. */

@@ -11,7 +11,7 @@ import io.matriarch.wire.quorum.QuorumPacket;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Coordinates leader changes that need no election. The triggers are an operator's request, a preferred server ({@link PreferredLeader}),
+ * Coordinates planned leader changes. The triggers are an operator's request, a preferred server ({@link PreferredLeader}),
  * and a reconfiguration that designates another leader (ZAB-14).
  */
 final class Succession {
@@ -24,6 +24,7 @@ final class Succession {
     private final PreferredLeader preferred;
 
     private @Nullable HandOver handOver;
+    private @Nullable Resignation resignation;
     /** The deadline for stepping down after a reconfiguration has designated another leader. */
     private long leaveNanos = Long.MAX_VALUE;
 
@@ -64,21 +65,30 @@ final class Succession {
     }
 
     void preferAnother(Now now) {
-        ServerId server = preferred.due(now);
-        if (server != null && !proposer.isHolding() && handOver == null) {
+        if (!preferred.isCheckDue(now) || proposer.isHolding() || handOver != null) {
+            return;
+        }
+        ServerId server = preferred.best(now);
+        if (server != null && successors.refusal(server, false) == null) {
             transfer(new HandOver.TransferRequest(server, false, (isDone, text) -> {
                 if (!isDone) {
                     preferred.pause(zab.now());
                 }
             }));
+        } else if (preferred.isResignationDue(now, zab.resignationDelay())) {
+            resignation = new Resignation(zab, successors, proposer, exit);
         }
     }
 
-    /** Advances a running transfer. Called at the end of each step. */
+    /** Advances a running transfer or resignation. Called at the end of each step. */
     void advance() {
         if (handOver != null) {
             handOver.advance();
             handOver = handOver.isGivenUp() ? null : handOver;
+        }
+        if (resignation != null && !resignation.advance()) {
+            resignation = null;
+            preferred.pause(zab.now());
         }
     }
 
@@ -96,7 +106,7 @@ final class Succession {
     }
 
     boolean isHandingOver() {
-        return handOver != null;
+        return handOver != null || resignation != null;
     }
 
     /** Whether "go" has been sent, so that this server no longer acts as the leader. */
@@ -129,7 +139,7 @@ final class Succession {
     long deadlineNanos(long servingNanos) {
         long own = commitment.successor() != null ? leaveNanos : Math.min(servingNanos, preferred.deadlineNanos());
         if (handOver == null) {
-            return own;
+            return resignation == null ? own : Math.min(resignation.deadlineNanos(), own);
         }
         return handOver.isGoSent() ? handOver.deadlineNanos() : Math.min(handOver.deadlineNanos(), own);
     }

@@ -26,6 +26,15 @@ record Successors(Membership membership, LearnerLinks links) {
                 .filter(learner -> learner.link.standing().stands());
     }
 
+    /** Whether the followers that may lead and that {@code isReady} accepts are a quorum without this server. */
+    boolean canElect(Predicate<ActiveLearner> isReady) {
+        return !membership.isPending()
+                && membership.active().isQuorum(sid -> {
+                    ActiveLearner follower = links.follower(sid);
+                    return follower != null && follower.link.standing().stands() && isReady.test(follower);
+                });
+    }
+
     /** Whether the learner supports leadership transfer. */
     static boolean follows(ActiveLearner learner) {
         return learner.link.has(Capabilities.TRANSFERS);

@@ -31,6 +31,7 @@ import java.util.function.Supplier;
 public record ZabContext(
         ServerId self,
         Standing standing,
+        ResignationDelay resignationDelay,
         boolean hasConditionalCommits,
         Configurations configurations,
         Limits limits,
@@ -48,6 +49,7 @@ public record ZabContext(
     public static ZabContext of(
             ServerId self,
             Standing standing,
+            ResignationDelay resignationDelay,
             boolean hasConditionalCommits,
             Configurations configurations,
             Limits limits,
@@ -65,6 +67,7 @@ public record ZabContext(
         return new ZabContext(
                 self,
                 standing,
+                resignationDelay,
                 hasConditionalCommits,
                 configurations,
                 limits,
