@@ -3,6 +3,7 @@ package io.matriarch.backup.agent;
 import io.matriarch.backup.archive.Archive;
 import io.matriarch.backup.archive.ArchiveException;
 import io.matriarch.backup.archive.BackupManifest;
+import io.matriarch.backup.subtree.ZnodePaths;
 import io.matriarch.core.port.LogEntry;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.FrozenTree;
@@ -40,6 +41,9 @@ final class Lineage {
     /** The leader's znodes that the backup must know if the histories are the same. */
     private final Set<Creation> sample = new HashSet<>();
 
+    /** Whether the sample has a znode outside {@code /zookeeper}, into which a restore can carry znodes from another time. */
+    private boolean hasUserSample;
+
     private boolean isShared;
 
     private record Creation(long zxid, long timeMillis) {}
@@ -61,25 +65,33 @@ final class Lineage {
             return null;
         }
         boolean isSameId = id.isRelatedTo(manifest.ensemble());
-        String unrelated = isSameId ? null : new Lineage(directory, manifest).whyUnrelated(id, tree);
+        Zxid marker = RestoredTree.marker(tree);
+        boolean isMarked = marker.isOfRestored() && marker.isAfter(manifest.lastZxid());
+        Lineage lineage = new Lineage(directory, manifest);
+        String unrelated = isSameId ? null : lineage.whyUnrelated(id, tree, isMarked);
         if (unrelated != null) {
             return "the servers belong to another ensemble: " + unrelated;
         } else if (manifest.lastZxid().isAfter(tree.lastApplied())) {
             return "the servers are at zxid " + tree.lastApplied() + ", but the backup already holds "
                     + manifest.lastZxid() + ", so they lost data or belong to another ensemble";
         }
-        Zxid marker = RestoredTree.marker(tree);
-        boolean isRestored =
-                id.conflictsWith(manifest.ensemble()) || (marker.isOfRestored() && marker.isAfter(manifest.lastZxid()));
-        return isSameId || !isRestored || allowsRestored
-                ? null
-                : "the servers were recovered or restored from this history, and may be a clone. If they replace the original"
-                        + " ensemble, add --allow-restored";
+        if (isSameId || allowsRestored || !(isMarked || id.conflictsWith(manifest.ensemble()))) {
+            return null;
+        }
+        return (lineage.isShared
+                        ? "the servers were recovered or restored from this history, and may be a clone"
+                        : "the servers were recovered or restored, and have none of the backup's znodes")
+                + ". If they replace the original ensemble, add --allow-restored";
     }
 
-    private @Nullable String whyUnrelated(EnsembleId id, DataTree tree) throws IOException {
+    /** @param isMarked whether the tree was recovered or restored after the backup's last transaction */
+    private @Nullable String whyUnrelated(EnsembleId id, DataTree tree, boolean isMarked) throws IOException {
         takeSample(tree);
         if (!sample.isEmpty() && isAnyInBackup()) {
+            return null;
+        } else if (isMarked && !hasUserSample) {
+            // A restored tree without user znodes has no proof either way. Servers that only lost their data have no
+            // marker.
             return null;
         } else if (id.conflictsWith(manifest.ensemble())) {
             return "their ensemble ID is " + id + ", and the backup's is " + manifest.ensemble();
@@ -108,10 +120,15 @@ final class Lineage {
             SnapshotPiece piece = frozen.next(PIECE_BYTES);
             for (; piece != null && sample.size() < MAX_SAMPLE; piece = frozen.next(PIECE_BYTES)) {
                 if (piece instanceof SnapshotPiece.Nodes nodes) {
-                    nodes.nodes().stream().filter(this::predatesBackup).forEach(node -> sample.add(creationOf(node)));
+                    nodes.nodes().stream().filter(this::predatesBackup).forEach(this::addToSample);
                 }
             }
         }
+    }
+
+    private void addToSample(NodeRecord node) {
+        sample.add(creationOf(node));
+        hasUserSample |= !ZnodePaths.isReserved(node.path());
     }
 
     private boolean predatesBackup(NodeRecord node) {

@@ -296,14 +296,7 @@ class BackupCommandTest {
         create(2);
         expect(0, "--servers", addresses, "--to", root);
         Zxid last = BackupManifest.read(root).lastZxid();
-        servers.remove(1).kill();
-        Path data = directory.resolve("data1");
-        Files.move(data, directory.resolve("original"));
-        assertThat(new CommandLine(new RestoreCommand())
-                        .setOut(new PrintWriter(new StringWriter()))
-                        .execute("--from=" + root, "--at=latest", "--data-dir=" + data, "--epoch=9", "--yes"))
-                .isZero();
-        startServer(1);
+        restartRestored(root, "latest");
         if (!hasId) {
             forgetEnsembleId();
         }
@@ -317,6 +310,64 @@ class BackupCommandTest {
         expect(0, "--servers", addresses, "--to", root);
         assertRestorable(2, last, 2);
         assertRestorable(2, next, 3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void restoredTreeWithoutZnodes_isRefusedUnlessAllowed(boolean hasId) throws Exception {
+        startEnsemble(1, "");
+        expect(0, "--servers", addresses, "--to", root);
+        Zxid empty = BackupManifest.read(root).lastZxid();
+        Zxid last = create(2);
+        expect(0, "--servers", addresses, "--to", root);
+        restartRestored(root, empty.toString());
+        if (!hasId) {
+            forgetEnsembleId();
+        }
+        var before = contentOf(root);
+
+        assertThat(expect(3, "--servers", addresses, "--to", root))
+                .contains("none of the backup's znodes", "--allow-restored");
+        assertThat(contentOf(root)).isEqualTo(before);
+
+        expect(0, "--servers", addresses, "--to", root, "--allow-restored");
+        Zxid next = create(1);
+        expect(0, "--servers", addresses, "--to", root);
+        assertRestorable(2, last, 2);
+        assertRestorable(2, next, 1);
+    }
+
+    @Test
+    void serversWithoutThisHistory_areRefusedEvenIfRestoredOnesAreAllowed() throws Exception {
+        startEnsemble(1, "");
+        create(2);
+        expect(0, "--servers", addresses, "--to", root);
+        var before = contentOf(root);
+        servers.remove(1).kill();
+        Files.move(directory.resolve("data1"), directory.resolve("lost"));
+        startServer(1);
+        create(1);
+        Path other = directory.resolve("other");
+        expect(0, "--servers", addresses, "--to", other);
+        assertThat(expect(3, "--servers", addresses, "--to", root, "--allow-restored"))
+                .contains("belong to another ensemble:");
+
+        restartRestored(other, "latest");
+        assertThat(expect(3, "--servers", addresses, "--to", root, "--allow-restored"))
+                .contains("belong to another ensemble:");
+        assertThat(contentOf(root)).isEqualTo(before);
+    }
+
+    /** Replaces the data of the only server with a state from a backup. */
+    private void restartRestored(Path backup, String at) throws Exception {
+        servers.remove(1).kill();
+        Path data = directory.resolve("data1");
+        Files.move(data, directory.resolve("original"));
+        assertThat(new CommandLine(new RestoreCommand())
+                        .setOut(new PrintWriter(new StringWriter()))
+                        .execute("--from=" + backup, "--at=" + at, "--data-dir=" + data, "--epoch=9", "--yes"))
+                .isZero();
+        startServer(1);
     }
 
     @ParameterizedTest
