@@ -17,8 +17,10 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
@@ -28,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class Candidates {
     private static final int MAX_SHOWN = 100;
     private static final int SEARCH_LIMIT = 200;
-    private static final int MAX_ELECTIONS = 100;
+    static final int MAX_ELECTIONS = 100;
     private static final int MAX_LEADERSHIPS = 200;
     private static final long SEARCH_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -37,6 +39,9 @@ public final class Candidates {
     private final Map<Long, Found> found = new HashMap<>();
 
     private final Map<String, Deque<LeaderTerm>> leaderships = new LinkedHashMap<>();
+
+    /** The keys of {@link #leaderships} that had no readable leader at the last look, longest first. Guarded by that map. */
+    private final Set<String> vacant = new LinkedHashSet<>();
 
     private record Found(ElectionSearch search, long atNanos) {}
 
@@ -97,8 +102,8 @@ public final class Candidates {
 
     private void one(ObjectNode node, ElectionState state) {
         ElectionQueue line = state.queue();
-        note(line);
         CandidateZnode leader = line.leader();
+        note(line.path(), leader);
         node.put("path", line.path()).put("candidates", line.names().size());
         if (leader == null) {
             node.putNull("leader");
@@ -126,14 +131,20 @@ public final class Candidates {
         }
     }
 
-    private void note(ElectionQueue line) {
-        CandidateZnode leader = line.leader();
+    private void note(String path, @Nullable CandidateZnode leader) {
         long now = System.currentTimeMillis();
         synchronized (leaderships) {
-            if (leader == null || (!leaderships.containsKey(line.path()) && leaderships.size() >= MAX_ELECTIONS)) {
+            if (leader == null) {
+                if (leaderships.containsKey(path)) {
+                    vacant.add(path);
+                }
                 return;
             }
-            Deque<LeaderTerm> past = leaderships.computeIfAbsent(line.path(), none -> new ArrayDeque<>());
+            if (!leaderships.containsKey(path) && !makeRoom()) {
+                return;
+            }
+            vacant.remove(path);
+            Deque<LeaderTerm> past = leaderships.computeIfAbsent(path, none -> new ArrayDeque<>());
             LeaderTerm last = past.peekLast();
             boolean isSame = last != null && last.name().equals(leader.name());
             if (isSame) {
@@ -147,6 +158,16 @@ public final class Candidates {
         }
     }
 
+    /** Returns whether another election fits. One without a leader keeps its history until its place is needed. */
+    private boolean makeRoom() {
+        if (leaderships.size() >= MAX_ELECTIONS && !vacant.isEmpty()) {
+            String oldest = vacant.iterator().next();
+            vacant.remove(oldest);
+            leaderships.remove(oldest);
+        }
+        return leaderships.size() < MAX_ELECTIONS;
+    }
+
     /** Polls the known elections, so that leader changes are recorded between API requests. */
     public void poll(ZooKeeper client) throws InterruptedException, KeeperException {
         List<String> paths;
@@ -154,10 +175,7 @@ public final class Candidates {
             paths = List.copyOf(leaderships.keySet());
         }
         for (String path : paths) {
-            ElectionQueue line = lineOrNull(client, path);
-            if (line != null) {
-                note(line);
-            }
+            note(path, leaderOrNull(client, path));
         }
     }
 
@@ -167,10 +185,10 @@ public final class Candidates {
         }
     }
 
-    private static @Nullable ElectionQueue lineOrNull(ZooKeeper client, String path)
+    private static @Nullable CandidateZnode leaderOrNull(ZooKeeper client, String path)
             throws KeeperException, InterruptedException {
         try {
-            return ElectionQueue.readLeader(client, path);
+            return ElectionQueue.readLeader(client, path).leader();
         } catch (KeeperException.NoNodeException | KeeperException.NoAuthException e) {
             return null;
         }
