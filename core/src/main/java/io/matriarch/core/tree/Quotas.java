@@ -3,6 +3,7 @@ package io.matriarch.core.tree;
 import io.matriarch.core.table.AncestorFilter;
 import io.matriarch.wire.Bytes;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -50,6 +51,11 @@ public final class Quotas {
     /** Returns the sums of the usage. */
     public QuotaTotals usage() {
         return usageTotals;
+    }
+
+    /** Returns the paths that have a quota, as a read-only view. */
+    public Set<String> paths() {
+        return Collections.unmodifiableSet(limited);
     }
 
     /** Returns the nearest path with a quota at or above {@code path}, or null if there is none. A quota on the root is ignored. */

@@ -60,6 +60,9 @@ final class QuotaChecks {
         }
         if (reported.add(prefix)) {
             excesses.forEach(report);
+            if (reported.size() > quotas.paths().size()) {
+                reported.retainAll(quotas.paths()); // some were deleted while they were exceeded
+            }
         }
         boolean isRejected = isEnforced && excesses.stream().anyMatch(Quotas.Excess::isHard);
         if (isRejected) {
