@@ -62,6 +62,7 @@ final class PeerTable {
         if (known != null) {
             return known;
         }
+        List.copyOf(peers.values()).forEach(this::removeIfIdleNonMember);
         int strangers = 0;
         int alike = 0;
         for (PeerLink peer : peers.values()) {
