@@ -101,6 +101,11 @@ public final class ApacheServer implements AutoCloseable {
         return server.getZKDatabase().getDataTree().getContainers();
     }
 
+    /** Sets the number that the next sequential child of {@code path} gets. */
+    void setSequenceCounter(String path, int next) {
+        server.getZKDatabase().getDataTree().getNode(path).stat.setCversion(next);
+    }
+
     /** Removes all watches without the clients' knowledge. */
     void loseWatches() {
         for (ServerCnxn connection : connections.getConnections()) {

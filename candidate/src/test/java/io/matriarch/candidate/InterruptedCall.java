@@ -46,7 +46,11 @@ enum InterruptedCall {
             case TAKE -> take(trial, "item", 0);
             case TAKE_AGAIN -> take(trial, "item", 1);
             case TAKE_FROM_BACKLOG_INTO_OVERFLOW -> takeIntoOverflow(trial);
-            case TAKE_FROM_EMPTY_QUEUE -> trial.acquire(() -> victim.queue(root).take(SHORT));
+            case TAKE_FROM_EMPTY_QUEUE -> {
+                rival.queue(root).add("item", new byte[0]); // a consumer waits in line only once the queue exists
+                rival.queue(root).remove("item");
+                trial.acquire(() -> victim.queue(root).take(SHORT));
+            }
             case ADD -> add(trial);
             case DONE -> done(trial);
             case REMOVE -> {

@@ -95,6 +95,7 @@ class LargeDataTest extends TwoSessions {
 
     @Test
     void item_wakesOneOfManyIdleConsumers() throws Exception {
+        new BlockingRequests(Internals.of(two)).make("/q/items", new byte[0]);
         int consumers = 30;
         ExecutorService threads = Executors.newFixedThreadPool(consumers);
         BlockingQueue<String> done = new LinkedBlockingQueue<>();

@@ -109,6 +109,9 @@ class RefusalTest {
             assertThatThrownBy(() -> lost.lock("/locks/a").tryAcquire(TIMEOUT))
                     .isInstanceOf(IllegalStateException.class)
                     .hasMessageContaining("create /no/such");
+            assertThatThrownBy(() -> lost.queue("/q").take(TIMEOUT))
+                    .isInstanceOf(IllegalStateException.class)
+                    .hasMessageContaining("create /no/such");
         }
     }
 

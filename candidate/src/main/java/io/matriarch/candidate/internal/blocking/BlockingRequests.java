@@ -249,6 +249,17 @@ public final class BlockingRequests {
         }
     }
 
+    /** Throws IllegalStateException if the chroot does not exist, in which case no other znode can appear either. */
+    public void requireRoot() throws KeeperException, InterruptedException {
+        try {
+            if (exists("/") == null) {
+                throw new IllegalStateException(ResultCodes.rootMissing(session.chroot()));
+            }
+        } catch (KeeperException.NoAuthException e) {
+            // It exists.
+        }
+    }
+
     private <T> Optional<T> ifPresent(String path, Request<T> request) throws KeeperException, InterruptedException {
         Reply<T> reply = send(request);
         if (reply.code != Code.OK && reply.code != Code.NONODE) {

@@ -8,6 +8,7 @@ import io.matriarch.candidate.internal.session.Problems;
 import io.matriarch.candidate.internal.znode.Contenders;
 import io.matriarch.candidate.internal.znode.HexIds;
 import io.matriarch.candidate.internal.znode.ResultCodes;
+import io.matriarch.candidate.internal.znode.SequenceNumber;
 import io.matriarch.candidate.internal.znode.ZnodePaths;
 import java.util.List;
 import java.util.UUID;
@@ -74,8 +75,8 @@ final class Campaign {
     private @Nullable String successor;
     /** The last failure, until the candidate leads, waits for its turn or pauses on request. */
     private @Nullable Problem problem;
-    /** Whether the znode is being withdrawn because the candidate may not read it. */
-    private boolean isUnreadable;
+    /** Whether the znode is being withdrawn because the candidate cannot lead with it. */
+    private boolean isRefused;
 
     /**
      * Creates a campaign that has no session yet.
@@ -199,6 +200,7 @@ final class Campaign {
                 case OK -> list(false);
                 // The server may have deleted the empty container in the meantime.
                 case NONODE -> own.createWithParents();
+                case NODEEXISTS -> refused(exhausted(), false);
                 default -> failed(event.code(), "creating a candidate under " + settings.parent());
             }
         }
@@ -292,9 +294,9 @@ final class Campaign {
         public void on(CampaignEvent.Withdrawn event) {
             switch (event.code()) {
                 case OK, NONODE -> {
-                    // A candidate that may not read its znode fails again after its pause.
-                    problem = isUnreadable ? problem : null;
-                    isUnreadable = false;
+                    // A candidate that was refused fails again after its pause.
+                    problem = isRefused ? problem : null;
+                    isRefused = false;
                     tenure.forget();
                     own.gone();
                     isGoneAsIntended();
@@ -396,6 +398,10 @@ final class Campaign {
             if (to == null || !position.giveTo(contenders, String.valueOf(own.name()), to)) {
                 withdraw();
             }
+        } else if (settings.goal() != CampaignGoal.MEMBERSHIP
+                && SequenceNumber.isExhausted(SequenceNumber.of(own.path()))) {
+            // A later candidate could be ordered before this one, and both would lead.
+            withdrawRefused(exhausted(), false, "its znode has no place in the order");
         } else if (intent == Intent.STEP_ASIDE) {
             stepAside(contenders, String.valueOf(own.name()));
         } else {
@@ -481,11 +487,16 @@ final class Campaign {
     /** Deletes a znode that the candidate may not read. It could never lead, and would block all others. */
     private void withdrawUnreadable(String what) {
         String why = what + ": " + ResultCodes.text(Code.NOAUTH) + "; its ACL must allow this candidate to read it";
-        problem = Problems.of(true, why);
-        isUnreadable = true;
-        outbox.notifyListener(CandidacyEvent.Warning.of(why + "; letting other candidates lead"));
-        outbox.add(new CampaignEffect.Refused(why, true));
-        tenure.end(EndReason.ZNODE_LOST, "it may not read its own znode");
+        withdrawRefused(why, true, "it may not read its own znode");
+    }
+
+    /** Deletes a znode with which the candidate cannot lead, and tries again after a pause. */
+    private void withdrawRefused(String why, boolean isDenial, String end) {
+        problem = Problems.of(isDenial, why);
+        isRefused = true;
+        outbox.notifyListener(CandidacyEvent.Warning.of(isDenial ? why + "; letting other candidates lead" : why));
+        outbox.add(new CampaignEffect.Refused(why, isDenial));
+        tenure.end(EndReason.ZNODE_LOST, end);
         if (intent != Intent.LEAVE) {
             intent = Intent.RESIGN;
             restNanos = TimeUnit.MILLISECONDS.toNanos(REST_MILLIS);
@@ -552,6 +563,13 @@ final class Campaign {
         } else if (!ResultCodes.isLoss(code)) {
             retryLater(what + ": " + ResultCodes.text(code));
         }
+    }
+
+    /** A name without a unique part can also collide with a child that was created by hand. */
+    private String exhausted() {
+        String collision = settings.naming().isProtected() ? "" : "a child already has the next name, or ";
+        return "creating a candidate under " + settings.parent() + ": " + collision
+                + SequenceNumber.exhausted(settings.parent());
     }
 
     private void refused(String why, boolean isDenial) {

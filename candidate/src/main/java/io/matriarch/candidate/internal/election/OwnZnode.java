@@ -173,10 +173,9 @@ final class OwnZnode {
         outbox.notifyListener(new CandidacyEvent.Entered(path(), sequence, sessionId));
         if (!isSequenceWarned && Math.abs(sequence) > SequenceNumber.WARNING) {
             isSequenceWarned = true;
-            outbox.notifyListener(
-                    CandidacyEvent.Warning.of(
-                            settings.parent() + " has reached the sequence number " + sequence
-                                    + " (other libraries fail at 2147483647); delete and recreate the path during maintenance"));
+            outbox.notifyListener(CandidacyEvent.Warning.of(settings.parent() + " has reached the sequence number "
+                    + sequence + ", and its sequence counter is exhausted at 2147483647; "
+                    + SequenceNumber.wayOut(settings.parent())));
         }
     }
 

@@ -17,6 +17,7 @@ import org.apache.zookeeper.KeeperException;
  */
 final class IdleConsumer implements AutoCloseable {
     private final Session session;
+    private final String head;
     private final String parent;
     private final String name = String.format(Locale.ROOT, "%015d-%s", System.currentTimeMillis(), UUID.randomUUID());
     private String predecessor = "";
@@ -25,13 +26,20 @@ final class IdleConsumer implements AutoCloseable {
 
     IdleConsumer(Session session, QueueLayout layout) {
         this.session = session;
+        this.head = layout.items();
         this.parent = layout.waiting();
     }
 
-    /** Returns true if no consumer is ahead. Otherwise watches the predecessor. */
+    /**
+     * Returns true if no consumer is ahead. Otherwise watches the predecessor. Until a producer has created the queue, no consumer takes a
+     * place, because its parent znodes would stay.
+     */
     boolean advance(BlockingRequests calls, WatchScope scope) throws KeeperException, InterruptedException {
         while (!isFirst) {
             scope.release(predecessor);
+            if (!isJoined && calls.exists(head) == null) {
+                break;
+            }
             if (!isJoined && !join(calls)) {
                 isFirst = true;
                 break;

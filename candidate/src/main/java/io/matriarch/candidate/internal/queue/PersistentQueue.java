@@ -9,6 +9,7 @@ import io.matriarch.candidate.internal.session.Session;
 import io.matriarch.candidate.internal.session.WatchScope;
 import io.matriarch.candidate.internal.znode.Limits;
 import io.matriarch.candidate.internal.znode.ResultCodes;
+import io.matriarch.candidate.internal.znode.SequenceNumber;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -106,9 +107,17 @@ public final class PersistentQueue {
                 String path = backlog.parentFor(calls, prefix) + "/" + prefix;
                 isAdded = create(Op.create(path, checked, session.acl(), CreateMode.PERSISTENT_SEQUENTIAL));
             }
+            hasSeenHead = true;
+        } catch (KeeperException.NodeExistsException e) {
+            throw new IllegalStateException("adding to the queue at " + layout.path() + ": " + exhausted(), e);
         } catch (KeeperException e) {
             throw refused(e);
         }
+    }
+
+    private String exhausted() {
+        return SequenceNumber.exhausted(layout.items())
+                + ". Deleting it deletes the items, so let the consumers finish first";
     }
 
     /** Returns false if the parent is missing. */
@@ -222,7 +231,9 @@ public final class PersistentQueue {
             boolean isFirst = false;
             boolean hasChanged = true;
             do {
-                isFirst = isFirst || (hasChanged && place.advance(limited, signal.scope()));
+                if (hasChanged) {
+                    isFirst = place.advance(limited, signal.scope());
+                }
                 Optional<QueueClaim> item = Optional.empty();
                 if (isFirst || !hasChanged) {
                     item = claimInTurn(limit, isFirst ? signal.scope() : null);
@@ -289,14 +300,21 @@ public final class PersistentQueue {
             List<String> head = limited.children(layout.items(), scope).orElse(null);
             if (head == null) {
                 if (isExpected) {
+                    hasSeenHead = false;
                     session.warn(layout.items()
                             + " was deleted, and any items in it are lost. The queue continues with new items.");
                 }
-                limited.make(layout.items(), new byte[0]);
+                if (!reviveHead(limited, scope)) {
+                    return List.of();
+                }
                 continue;
             }
             hasSeenHead = true;
             List<String> items = QueueLayout.inOrder(head);
+            if (!items.isEmpty() && QueueLayout.isUnordered(items.get(items.size() - 1))) {
+                session.warn(
+                        "The queue at " + layout.path() + " no longer delivers its items in order: " + exhausted());
+            }
             Set<String> taken = new HashSet<>(
                     items.isEmpty()
                             ? List.of()
@@ -308,6 +326,20 @@ public final class PersistentQueue {
                 return found;
             }
         }
+    }
+
+    /**
+     * Handles a missing head, and returns whether it exists now. A consumer creates the head only for items that it has to recover, so that
+     * waiting on an unused queue leaves no znodes. Otherwise {@code scope} watches for its creation.
+     */
+    private boolean reviveHead(BlockingRequests limited, @Nullable WatchScope scope)
+            throws KeeperException, InterruptedException {
+        if (!backlog.overflowPaths(limited, true, null).isEmpty()) {
+            limited.make(layout.items(), new byte[0]);
+            return true;
+        }
+        limited.requireRoot();
+        return scope != null && limited.watch(layout.items(), scope);
     }
 
     private static List<Available> unclaimed(List<String> items, Set<String> taken) {

@@ -236,11 +236,11 @@ final class QueueBacklog {
     private boolean moveToHead(BlockingRequests calls, String bucket, List<String> children, int roomBytes)
             throws KeeperException, InterruptedException {
         List<String> items = QueueLayout.inOrder(children);
-        List<Op> moves = moves(
+        List<Move> moves = moves(
                 calls, bucket, items.subList(0, Math.min(items.size(), MOVE_ITEMS)), Math.min(roomBytes, MOVE_BYTES));
         // Fails as a whole if another instance has moved or removed one of the items. The queue has changed either way.
         if (!moves.isEmpty()) {
-            calls.multi(moves).isOk(Code.NONODE);
+            append(calls, moves);
         }
         return !items.isEmpty();
     }
@@ -248,7 +248,8 @@ final class QueueBacklog {
     /** Moves one item to where a new item belongs. Returns false if it or that place is gone. */
     boolean moveToEnd(BlockingRequests calls, String source, String name) throws KeeperException, InterruptedException {
         String prefix = QueueLayout.prefixOf(name);
-        return move(calls, source, parentFor(calls, prefix) + "/" + prefix, CreateMode.PERSISTENT_SEQUENTIAL);
+        Move move = prepare(calls, source, parentFor(calls, prefix) + "/" + prefix);
+        return move != null && append(calls, List.of(move));
     }
 
     /** As {@link #moveToEnd}, to the place in the head that the number in {@code name} gives it. */
@@ -256,18 +257,38 @@ final class QueueBacklog {
         if (calls.exists(layout.items()) == null) {
             return moveToEnd(calls, source, name);
         }
-        return move(calls, source, layout.items() + "/" + name, CreateMode.PERSISTENT);
+        Move move = prepare(calls, source, layout.items() + "/" + name);
+        return move != null
+                && apply(calls, List.of(move), "", CreateMode.PERSISTENT).isOk(Code.NONODE);
     }
 
-    private boolean move(BlockingRequests calls, String source, String target, CreateMode mode)
+    private record Move(String source, String target, BlockingRequests.Copy copy) {}
+
+    /** Returns null if the item is gone. */
+    private static @Nullable Move prepare(BlockingRequests calls, String source, String target)
             throws KeeperException, InterruptedException {
-        BlockingRequests.Copy copy =
-                calls.copy(List.of(source)).map(copies -> copies.get(0)).orElse(null);
-        if (copy == null) {
-            return false;
+        return calls.copy(List.of(source))
+                .map(copies -> new Move(source, target, copies.get(0)))
+                .orElse(null);
+    }
+
+    /** Moves items, and gives each a new number. They move even if the counter is exhausted, so that the queue can still be drained. */
+    private boolean append(BlockingRequests calls, List<Move> moves) throws KeeperException, InterruptedException {
+        BlockingRequests.Outcome outcome = apply(calls, moves, "", CreateMode.PERSISTENT_SEQUENTIAL);
+        if (outcome.code() == Code.NODEEXISTS) {
+            outcome = apply(calls, moves, QueueLayout.LAST_NUMBER, CreateMode.PERSISTENT);
         }
-        Op create = Op.create(target, copy.content(), aclOf(session, copy), mode);
-        return calls.multi(List.of(Op.delete(source, -1), create)).isOk(Code.NONODE);
+        return outcome.isOk(Code.NONODE);
+    }
+
+    private BlockingRequests.Outcome apply(BlockingRequests calls, List<Move> moves, String suffix, CreateMode mode)
+            throws KeeperException, InterruptedException {
+        List<Op> ops = new ArrayList<>();
+        for (Move move : moves) {
+            ops.add(Op.delete(move.source, -1));
+            ops.add(Op.create(move.target + suffix, move.copy.content(), aclOf(session, move.copy), mode));
+        }
+        return calls.multi(ops);
     }
 
     /** Returns true, because the znode is gone or a producer has just added to it. */
@@ -277,10 +298,10 @@ final class QueueBacklog {
         return true;
     }
 
-    /** The operations that move the first items, at least one. Empty if one of them is gone. */
-    private List<Op> moves(BlockingRequests calls, String bucket, List<String> names, int maxBytes)
+    /** The moves of the first items, at least one. Empty if one of them is gone. */
+    private List<Move> moves(BlockingRequests calls, String bucket, List<String> names, int maxBytes)
             throws KeeperException, InterruptedException {
-        List<Op> ops = new ArrayList<>();
+        List<Move> moves = new ArrayList<>();
         int bytes = 0;
         // The first read shows how large the items are.
         for (int from = 0, count = 1;
@@ -297,15 +318,13 @@ final class QueueBacklog {
                 String source = bucket + "/" + group.get(i);
                 BlockingRequests.Copy copy = copies.get(i);
                 bytes += copy.content().length + 2 * Limits.bytes(source) + OP_BYTES;
-                if (bytes > maxBytes && !ops.isEmpty()) {
-                    return ops;
+                if (bytes > maxBytes && !moves.isEmpty()) {
+                    return moves;
                 }
-                ops.add(Op.delete(source, -1));
-                String target = layout.items() + "/" + QueueLayout.prefixOf(group.get(i));
-                ops.add(Op.create(target, copy.content(), aclOf(session, copy), CreateMode.PERSISTENT_SEQUENTIAL));
+                moves.add(new Move(source, layout.items() + "/" + QueueLayout.prefixOf(group.get(i)), copy));
             }
         }
-        return ops;
+        return moves;
     }
 
     /** An item keeps its ACL. Servers mask digests for a client without the ADMIN permission; the session's ACL is used then. */

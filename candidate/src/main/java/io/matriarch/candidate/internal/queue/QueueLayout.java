@@ -24,6 +24,9 @@ record QueueLayout(String path) {
     static final String BACKLOG = "backlog";
     static final String OWNER = ".owner";
 
+    /** The number of every item that reaches the head after its sequence counter is exhausted, as on a ZooKeeper server. */
+    static final String LAST_NUMBER = "2147483647";
+
     private static final String ITEM = "item-";
     private static final int ID_START = ITEM.length() + 36 + 1;
     private static final int NUMBER_DIGITS = 10;
@@ -98,6 +101,11 @@ record QueueLayout(String path) {
                 .filter(name -> name.startsWith(ITEM) && name.length() > ID_START + NUMBER_DIGITS)
                 .sorted(QueueLayout::compareNumbers)
                 .toList();
+    }
+
+    /** Returns whether the item's number comes from an exhausted counter. */
+    static boolean isUnordered(String name) {
+        return name.substring(name.length() - NUMBER_DIGITS).compareTo(LAST_NUMBER) >= 0;
     }
 
     private static int compareNumbers(String a, String b) {

@@ -28,8 +28,8 @@ public final class Contenders {
         }
         if (!found.isEmpty()) {
             long reference = found.get(0).sequence();
-            // Sequence numbers can be equal only after the parent was recreated. The name breaks the tie in the same
-            // way for all clients.
+            // Sequence numbers are equal only if the parent was recreated or its counter is exhausted. The name breaks
+            // the tie in the same way for all clients.
             found.sort(Comparator.<Contender>comparingInt(c -> SequenceNumber.distance(c.sequence(), reference))
                     .thenComparing(Contender::name));
         }

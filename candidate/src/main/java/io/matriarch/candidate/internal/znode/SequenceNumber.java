@@ -5,7 +5,7 @@ package io.matriarch.candidate.internal.znode;
  * (CLIENT-9.3). It wraps from 2,147,483,647 to -2,147,483,648, so numbers are compared by their difference.
  */
 public final class SequenceNumber {
-    /** Above this number the parent should be recreated, because other libraries fail when the counter overflows. */
+    /** Above this number the parent should be recreated before its counter is exhausted. */
     public static final int WARNING = 1 << 30;
 
     /** The result for a name without a sequence number. */
@@ -33,6 +33,26 @@ public final class SequenceNumber {
             return negative >= Integer.MIN_VALUE ? negative : NONE;
         }
         return digits >= WIDTH && value <= Integer.MAX_VALUE ? value : NONE;
+    }
+
+    /**
+     * Returns whether a znode with this number comes from an exhausted counter, so that the number gives no order. A Matriarch server
+     * rejects such a create with NODEEXISTS. A ZooKeeper server repeats the highest number, and gives concurrent creates negative numbers
+     * that it repeats too.
+     */
+    public static boolean isExhausted(long sequence) {
+        return sequence != NONE && (sequence < 0 || sequence == Integer.MAX_VALUE);
+    }
+
+    /** Names the cause and the way out when the counter of {@code parent} is exhausted. */
+    public static String exhausted(String parent) {
+        return "the sequence counter of " + parent + " is exhausted; " + wayOut(parent);
+    }
+
+    /** Describes how to get a new counter. */
+    public static String wayOut(String parent) {
+        return "move all its clients to another path"
+                + (parent.equals("/") ? "" : ", or stop them and delete " + parent);
     }
 
     /** Returns {@code sequence} minus {@code reference}. The sign is correct if they are less than 2^31 creations apart. */

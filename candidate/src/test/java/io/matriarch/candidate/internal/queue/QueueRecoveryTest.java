@@ -288,6 +288,7 @@ class QueueRecoveryTest extends TwoSessions {
 
     @Test
     void manyIdleThreadsOfOneSession_haveFewZnodes_andAllGetAnItem() throws Exception {
+        new BlockingRequests(Internals.of(two)).make("/q/items", EMPTY);
         int count = 80;
         ExecutorService threads = Executors.newCachedThreadPool();
         CompletionService<Boolean> done = new ExecutorCompletionService<>(threads);

@@ -245,6 +245,7 @@ class WorkQueueTest extends TwoSessions {
 
     @Test
     void idleConsumerThatIsPaused_doesNotBlockTheOthers() throws Exception {
+        new BlockingRequests(Internals.of(two)).make("/orders/items", new byte[0]);
         // The place of a consumer that is first in line and never reacts.
         new BlockingRequests(Internals.of(two)).create("/orders/waiting/0", new byte[0], CreateMode.EPHEMERAL);
         FutureTask<Optional<WorkQueue.Item>> waiting =
