@@ -22,11 +22,11 @@ cp -rL "$2/bin" "$2/lib" /mnt/zookeeper
 tar xzf "$5" -C /mnt/matriarch --strip-components=1
 cp -r "$6"/storage/src/test/resources/apache-3.9.5/. /mnt/recorded
 find /mnt/recorded -type f -exec gunzip {} +
-# Records the heap size and the user's properties of each JVM.
+# Records the heap size and the user's properties of each JVM. Deliberate: Matriarch's launcher first asks such a shim for its version.
 # A JVM outside the namespace can have the same process ID, and a conflict over its file in /tmp/hsperfdata_root would print a warning.
 cat > /mnt/jdk/bin/java << END
 #!/bin/bash
-printf '%s\n' "\$@" | grep -E '^-Xmx|^-Dtrial|jmxremote.(port|ssl|auth)|rmi|autocreate|^org.apache' |
+[ "\${!#}" = -version ] || printf '%s\n' "\$@" | grep -E '^-Xmx|^-Dtrial|jmxremote.(port|ssl|auth)|rmi|autocreate|^org.apache' |
     sort -s -k1.1,1.7 | xargs >> /mnt/jvms
 exec $(command -v java) -XX:TieredStopAtLevel=1 -XX:+PerfDisableSharedMem -Dzookeeper.admin.enableServer=false "\$@"
 END
