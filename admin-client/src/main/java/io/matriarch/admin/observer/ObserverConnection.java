@@ -48,11 +48,17 @@ public final class ObserverConnection implements Closeable {
 
     /** Receives the leader's history during synchronization (ZAB-8). */
     public interface SyncListener {
+        /** Called when a snapshot starts to arrive. The listener can release its former tree. */
+        default void snapshotStarts() {}
+
         /** Receives the leader's tree, which replaces the observer's history. A ZooKeeper leader's tree is fuzzy until NEWLEADER. */
         void snapshot(DataTree tree);
 
         /** Receives the next transaction. A new leader sends some that are committed only when synchronization completes. */
         void transaction(LogEntry entry);
+
+        /** Receives the configuration text in NEWLEADER, if there is one. An exception prevents the acknowledgment. */
+        default void configuration(String text) throws IOException {}
 
         /** Called at NEWLEADER. */
         void newLeader();
@@ -138,10 +144,12 @@ public final class ObserverConnection implements Closeable {
         while (true) {
             QuorumPacket packet = socket.read();
             switch (packet.type()) {
-                case PacketType.SNAP ->
+                case PacketType.SNAP -> {
+                    listener.snapshotStarts();
                     listener.snapshot(socket.readSnapshot(
                             new Zxid(packet.zxid()),
                             soFar -> progress.show(() -> "received %,d znodes".formatted(soFar))));
+                }
                 case PacketType.TRUNC -> {
                     if (from.equals(Zxid.NONE)) {
                         throw new MalformedException("the leader sent TRUNC to an observer with an empty log");
@@ -157,6 +165,10 @@ public final class ObserverConnection implements Closeable {
                 }
                 case PacketType.INFORM, PacketType.INFORMANDACTIVATE -> listener.transaction(entry(packet));
                 case PacketType.NEWLEADER -> {
+                    Bytes text = packet.data();
+                    if (text != null && text.length() > 0) {
+                        listener.configuration(text.asUtf8());
+                    }
                     listener.newLeader();
                     acknowledgeNewLeader();
                 }
@@ -185,6 +197,11 @@ public final class ObserverConnection implements Closeable {
             default -> {}
         }
         return null;
+    }
+
+    /** Sets how long the leader may be silent before a read fails. */
+    public void setReadTimeout(int millis) throws IOException {
+        socket.setReadTimeout(millis);
     }
 
     /** Returns whether bytes have arrived that {@link #next} has not read. */

@@ -110,6 +110,10 @@ final class QuorumSocket implements Closeable {
         return loader.finish(label);
     }
 
+    void setReadTimeout(int millis) throws IOException {
+        socket.setSoTimeout(millis);
+    }
+
     /** Returns whether unread bytes have arrived. */
     boolean hasInput() throws IOException {
         return bytes.hasBuffered()

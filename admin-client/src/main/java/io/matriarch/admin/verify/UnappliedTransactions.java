@@ -1,8 +1,7 @@
 package io.matriarch.admin.verify;
 
 import io.matriarch.admin.discovery.CannotVerifyException;
-import io.matriarch.wire.Zxid;
-import io.matriarch.wire.txn.Txn;
+import io.matriarch.core.port.LogEntry;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;
@@ -10,11 +9,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A bounded queue of transactions that were received from the leader but not yet applied. It has one producer and one consumer. When the
- * queue is full, the producer blocks, which applies backpressure to the leader.
+ * queue is full, the producer waits for a limited time.
  */
 final class UnappliedTransactions {
+    /** The heap that an entry needs in addition to its payload. */
+    static final int OVERHEAD_BYTES = 96;
+
     private final long maxBytes;
-    private final Deque<Entry> entries = new ArrayDeque<>();
+    private final Deque<LogEntry> entries = new ArrayDeque<>();
     private long bytes;
     private @Nullable String end;
     private boolean isConsumerClosed;
@@ -24,23 +26,26 @@ final class UnappliedTransactions {
         this.maxBytes = maxBytes;
     }
 
-    /**
-     * One transaction.
-     *
-     * @param txn the transaction, or null if the entry only advances the zxid
-     * @param sizeBytes the size on the wire
-     */
-    record Entry(Zxid zxid, @Nullable Txn txn, int sizeBytes) {}
-
-    /** Appends an entry, blocking while the queue is full. Returns false if the consumer has left. */
-    synchronized boolean put(Entry entry) throws InterruptedException {
+    /** Appends an entry. Returns false if the queue stays full until the deadline, or if the consumer has left. */
+    synchronized boolean put(LogEntry entry, long deadlineNanos) throws InterruptedException {
         while (bytes >= maxBytes && !isConsumerClosed) {
-            wait();
+            long leftNanos = deadlineNanos - System.nanoTime();
+            if (leftNanos <= 0) {
+                return false;
+            }
+            TimeUnit.NANOSECONDS.timedWait(this, leftNanos);
+        }
+        if (isConsumerClosed) {
+            return false;
         }
         entries.addLast(entry);
-        bytes += entry.sizeBytes();
+        bytes += sizeOf(entry);
         notifyAll();
-        return !isConsumerClosed;
+        return true;
+    }
+
+    private static long sizeOf(LogEntry entry) {
+        return (long) entry.payload().length() + OVERHEAD_BYTES;
     }
 
     /** Marks the end of the stream and records the reason. */
@@ -61,7 +66,7 @@ final class UnappliedTransactions {
      * @param deadlineNanos the deadline, as a value of {@link System#nanoTime}
      * @throws CannotVerifyException if the queue is empty and the stream has ended
      */
-    synchronized @Nullable Entry take(long deadlineNanos) throws CannotVerifyException, InterruptedException {
+    synchronized @Nullable LogEntry take(long deadlineNanos) throws CannotVerifyException, InterruptedException {
         while (entries.isEmpty()) {
             if (end != null) {
                 throw new CannotVerifyException(end);
@@ -72,8 +77,8 @@ final class UnappliedTransactions {
             }
             TimeUnit.NANOSECONDS.timedWait(this, leftNanos);
         }
-        Entry entry = entries.removeFirst();
-        bytes -= entry.sizeBytes();
+        LogEntry entry = entries.removeFirst();
+        bytes -= sizeOf(entry);
         notifyAll();
         return entry;
     }

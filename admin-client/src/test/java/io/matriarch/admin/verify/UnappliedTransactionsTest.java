@@ -3,7 +3,9 @@ package io.matriarch.admin.verify;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.matriarch.core.port.LogEntry;
 import io.matriarch.harness.ensemble.Background;
+import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Zxid;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -18,7 +20,7 @@ class UnappliedTransactionsTest {
 
     @Test
     void fullQueue_blocksTheProducer() throws Exception {
-        assertThat(backlog.put(entry(1, 100))).isTrue();
+        assertThat(backlog.put(entry(1, 100), never())).isTrue();
         CompletableFuture<Boolean> second = Background.supply(() -> put(2));
         assertThatThrownBy(() -> second.get(50, TimeUnit.MILLISECONDS)).isInstanceOf(TimeoutException.class);
         assertThat(backlog.take(System.nanoTime()).zxid()).isEqualTo(new Zxid(1));
@@ -27,8 +29,16 @@ class UnappliedTransactionsTest {
     }
 
     @Test
+    void queueThatStaysFull_refusesTheEntry() throws Exception {
+        assertThat(backlog.put(entry(1, 100), System.nanoTime())).isTrue();
+        assertThat(backlog.put(entry(2, 1), System.nanoTime())).isFalse();
+        assertThat(backlog.take(System.nanoTime())).isNotNull();
+        assertThat(backlog.take(System.nanoTime())).isNull();
+    }
+
+    @Test
     void closedConsumer_unblocksTheProducer() throws InterruptedException, ExecutionException {
-        backlog.put(entry(1, 100));
+        backlog.put(entry(1, 100), never());
         CompletableFuture<Boolean> second = Background.supply(() -> put(2));
         backlog.leave();
         assertThat(second.get()).isFalse();
@@ -36,7 +46,7 @@ class UnappliedTransactionsTest {
 
     @Test
     void queuedTransactions_areDeliveredBeforeTheEnd() throws Exception {
-        backlog.put(entry(1, 1));
+        backlog.put(entry(1, 1), never());
         backlog.end("lost it");
         assertThat(backlog.take(System.nanoTime())).isNotNull();
         assertThatThrownBy(() -> backlog.take(System.nanoTime())).hasMessage("lost it");
@@ -44,13 +54,17 @@ class UnappliedTransactionsTest {
 
     private boolean put(long zxid) {
         try {
-            return backlog.put(entry(zxid, 1));
+            return backlog.put(entry(zxid, 1), never());
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);
         }
     }
 
-    private static UnappliedTransactions.Entry entry(long zxid, int bytes) {
-        return new UnappliedTransactions.Entry(new Zxid(zxid), null, bytes);
+    private static long never() {
+        return System.nanoTime() + TimeUnit.HOURS.toNanos(1);
+    }
+
+    private static LogEntry entry(long zxid, int bytes) {
+        return new LogEntry(new Zxid(zxid), Bytes.wrap(new byte[bytes]));
     }
 }

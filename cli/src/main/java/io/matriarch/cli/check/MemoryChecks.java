@@ -4,7 +4,6 @@ import io.matriarch.cli.check.LimitResult.Status;
 import io.matriarch.core.database.HeapLedger;
 import io.matriarch.core.database.HeapLedger.Buffer;
 import io.matriarch.core.database.MemoryBudget;
-import io.matriarch.core.database.MemoryLimits;
 import io.matriarch.core.database.Reservation;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.watch.WatchKind;
@@ -22,9 +21,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Compares the data and the load with the limits that {@link HeapLedger} derives from the server's heap. */
 final class MemoryChecks {
-    private static final long HEAP_STEP_BYTES = 64L << 20;
-    private static final long MAX_SUGGESTED_BYTES = 1L << 40;
-
     private final ServerConfig config;
     private final MemoryBudget budget;
     private final @Nullable TreeFacts tree;
@@ -180,19 +176,13 @@ final class MemoryChecks {
                     Status.UNKNOWN, List.of("limit " + unit.apply(limit) + "; not measured"), null, limit);
         }
         String usage = subject + ": " + unit.apply(used) + ", limit " + unit.apply(limit);
-        if (!isNear(used, limit)) {
+        if (!RequiredHeap.isNear(used, limit)) {
             return new LimitResult(ifBelow, List.of(usage), used, limit);
         }
-        long heapBytes = HEAP_STEP_BYTES;
-        while (heapBytes < MAX_SUGGESTED_BYTES && isNear(used, limitOf.applyAsLong(budgetOf(heapBytes)))) {
-            heapBytes += HEAP_STEP_BYTES;
-        }
+        long heapBytes =
+                RequiredHeap.smallestUnless(each -> RequiredHeap.isNear(used, limitOf.applyAsLong(budgetOf(each))));
         String detail = usage + " with a heap of " + Sizes.requiredMemory(budget.heapBytes()) + ". Above the limit, "
                 + consequence + ". Raise the heap to at least -Xmx" + (heapBytes >> 20) + "m.";
         return new LimitResult(used >= limit ? Status.EXCEEDED : Status.WARNING, List.of(detail), used, limit);
-    }
-
-    private static boolean isNear(long used, long limit) {
-        return used >= limit / 100 * MemoryLimits.WARNING_PERCENT;
     }
 }

@@ -1,25 +1,23 @@
 package io.matriarch.cli.ensemble;
 
-import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.admin.connection.Network;
 import io.matriarch.admin.discovery.CannotVerifyException;
-import io.matriarch.admin.discovery.EnsembleDiscovery;
-import io.matriarch.admin.discovery.EnsembleMembers;
-import io.matriarch.admin.observer.QuorumConnector;
 import io.matriarch.admin.report.LimitHints;
 import io.matriarch.admin.report.Progress;
+import io.matriarch.admin.verify.FollowSummary;
+import io.matriarch.admin.verify.FollowedEnsemble;
 import io.matriarch.admin.verify.MemoryObserver;
-import io.matriarch.admin.verify.ShadowTree;
 import io.matriarch.admin.verify.Verification;
 import io.matriarch.cli.contact.ClientOption;
 import io.matriarch.cli.contact.ServersOption;
 import io.matriarch.cli.option.TimeSpan;
 import io.matriarch.cli.terminal.AnsiStyle;
 import io.matriarch.cli.terminal.ProgressLine;
+import io.matriarch.cli.terminal.ShutdownHooks;
 import java.net.InetAddress;
 import java.nio.file.Path;
-import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -41,6 +39,9 @@ import picocli.CommandLine.Spec;
                     + " keep writing during the check.%n",
             "The observer does not vote, does not count toward a quorum and writes nothing to disk. The command opens"
                     + " and closes client sessions but does not write any znode.%n",
+            "With --for, it follows the ensemble through leader changes and outages, compares every transaction's digest,"
+                    + " and reports the operations, the differences and the heap that a Matriarch server would need."
+                    + " Ctrl-C or SIGTERM prints the report so far.%n",
             "Exit code: 0 if equal, 1 if not equal, 2 if verification was not possible or a listed server could not be"
                     + " read. A member that is neither listed nor found is reported, and does not change the exit code."
         },
@@ -49,15 +50,10 @@ import picocli.CommandLine.Spec;
         footer = {
             "  matriarch ensemble verify --servers zk1:2181,zk2:2181,zk3:2181",
             "  matriarch ensemble verify --config conf/zoo.cfg",
-            "  matriarch ensemble verify --servers zk1:2181 --for 1m      follow the leader for a minute",
+            "  matriarch ensemble verify --servers zk1:2181 --for 3d      follow the ensemble for three days",
         })
 public final class VerifyCommand implements Callable<Integer> {
     private static final int DEFAULT_TIMEOUT_SECONDS = 10;
-
-    /**
-     * Replaying transactions does not always repair a fuzzy snapshot (DISK-7). Another snapshot may be consistent, so the join is retried.
-     */
-    private static final int MAX_JOINS = 3;
 
     @Spec
     private CommandSpec spec;
@@ -93,8 +89,9 @@ public final class VerifyCommand implements Callable<Integer> {
             paramLabel = "TIME",
             converter = TimeSpan.OrSeconds.class,
             defaultValue = "0",
-            description = "Follow the leader for this long before reporting. Default: until one digest has been"
-                    + " compared." + " A bare number is in seconds.")
+            description =
+                    "Follow the leaders for this long before reporting, such as 10m or 3d. Default: until one digest"
+                            + " has been compared. A bare number is in seconds.")
     private long followMillis;
 
     @Option(
@@ -117,20 +114,19 @@ public final class VerifyCommand implements Callable<Integer> {
     public Integer call() {
         servers.setConfig(configFile);
         checkArguments();
-        Progress progress = new ProgressLine(spec.commandLine().getErr(), AnsiStyle.isTerminal() && !isJson);
-        VerifyReport report = new VerifyReport(spec.commandLine().getOut(), progress, isJson);
+        Progress progress =
+                new ProgressLine(spec.commandLine().getErr(), AnsiStyle.isTerminal() && !isJson, followMillis);
+        VerifyReport report = new VerifyReport(spec.commandLine().getOut(), progress, isJson, followMillis > 0);
+        Network network = servers.network(bindAddress);
         try {
-            return verify(servers.network(bindAddress), report, progress);
+            FollowedEnsemble ensemble = new FollowedEnsemble(configFile, servers.observer(), network, servers.named());
+            return run(new MemoryObserver(ensemble, report, progress), ensemble, report, progress);
         } catch (CannotVerifyException e) {
-            report.notCompared(servers.suggestions().complete(String.valueOf(e.getMessage())));
-        } catch (InterruptedException e) {
-            report.notCompared("interrupted");
-        } catch (OutOfMemoryError e) {
-            report.notCompared(LimitHints.outOfMemory());
+            report.notCompared(explain(e));
+            return ExitCode.USAGE;
         } finally {
             report.finish();
         }
-        return ExitCode.USAGE;
     }
 
     private void checkArguments() {
@@ -143,63 +139,60 @@ public final class VerifyCommand implements Callable<Integer> {
         }
     }
 
-    private int verify(Network network, VerifyReport report, Progress progress)
-            throws CannotVerifyException, InterruptedException {
-        List<Address> clientAddresses = servers.named();
-        EnsembleMembers members = configFile != null
-                ? EnsembleMembers.read(configFile, network.access().isSecure())
-                : EnsembleMembers.query(clientAddresses, network);
-        if (clientAddresses.isEmpty()) {
-            clientAddresses =
-                    members.clientAddresses().values().stream().distinct().toList();
-        } else {
-            clientAddresses = EnsembleDiscovery.withServingMembers(network, clientAddresses);
-        }
-        long id = ownId != null ? ownId : members.unusedId();
-        if (members.quorumAddresses().containsKey(id)) {
-            throw new CannotVerifyException("server " + id + " is a member of the ensemble: choose an unused --id");
-        }
-        QuorumConnector connector =
-                QuorumConnector.of(servers.observer(), network).diagnosing(clientAddresses);
-        for (int joins = 1; ; joins++) {
-            try (MemoryObserver observer = MemoryObserver.join(members, id, connector, progress)) {
-                report.joined(observer, id);
-                Verification verification = new Verification(observer, clientAddresses, network, report, progress);
-                verification.followLeader(followMillis);
-                if (observer.shadow().isDoubtful() && joins < MAX_JOINS) {
-                    report.doubtful(observer.shadow());
-                } else {
-                    return verdict(
-                            observer.shadow(),
-                            verification,
-                            report,
-                            members.quorumAddresses().size());
-                }
-            }
-        }
+    private String explain(CannotVerifyException failure) {
+        return servers.suggestions().complete(String.valueOf(failure.getMessage()));
     }
 
-    private int verdict(ShadowTree shadow, Verification verification, VerifyReport report, int memberCount)
+    /** Reports the results so far, however the run ends. */
+    private int run(MemoryObserver observer, FollowedEnsemble ensemble, VerifyReport report, Progress progress) {
+        // The hook prints the report itself, because this thread may be blocked on a server.
+        Thread hook = new Thread(() -> report.abort("stopped by a signal", observer.summary()), "verify-report");
+        ShutdownHooks.add(hook);
+        String problem;
+        try (observer) {
+            observer.join(ownId);
+            Verification verification = new Verification(observer, ensemble, report, progress);
+            verification.followLeader(followMillis);
+            return verdict(observer, verification, ensemble, report);
+        } catch (CannotVerifyException e) {
+            problem = explain(e);
+        } catch (InterruptedException e) {
+            problem = "interrupted";
+        } catch (OutOfMemoryError e) {
+            problem = LimitHints.outOfMemory();
+        } finally {
+            ShutdownHooks.remove(hook);
+        }
+        FollowSummary summary = observer.summary();
+        report.abort(problem, summary);
+        return summary != null && summary.areZnodesDifferent() ? ExitCode.SOFTWARE : ExitCode.USAGE;
+    }
+
+    private int verdict(
+            MemoryObserver observer, Verification verification, FollowedEnsemble ensemble, VerifyReport report)
             throws CannotVerifyException, InterruptedException {
-        report.digest(shadow);
-        if (isLeaderOnly && shadow.comparedCount() > 0 && shadow.mismatch() == null) {
-            report.leaderConsistent(shadow);
+        FollowSummary followed = Objects.requireNonNull(observer.summary());
+        report.digest(followed.digests());
+        if (isLeaderOnly && followed.isLeaderConsistent()) {
+            report.result("leader consistent", null, followed);
             return ExitCode.OK;
         }
-        verification.compareServers(memberCount);
-        Boolean isEqual = verification.isEqual();
-        int compared = verification.serversCompared();
-        if (compared == 0 && isEqual != null && !isFull && shadow.comparedCount() > 0 && shadow.mismatch() == null) {
-            report.leaderConsistent(shadow);
-            return ExitCode.OK;
-        } else if (isEqual == null || compared == 0) {
-            report.result(null, shadow);
+        Verification.Comparison comparison = verification.compareServers();
+        FollowSummary summary = Objects.requireNonNull(observer.summary());
+        int compared = comparison.servers();
+        if (summary.areZnodesDifferent()) {
+            report.unverifiedOrDifferent(summary);
+            return ExitCode.SOFTWARE;
+        } else if (compared == 0 && !comparison.isIncomplete() && !isFull && summary.isLeaderConsistent()) {
+            report.result("leader consistent", null, summary);
+        } else if (compared == 0 || comparison.isIncomplete() || summary.hasDoubt()) {
+            report.unverifiedOrDifferent(summary);
             return ExitCode.USAGE;
-        } else if (isEqual && compared < memberCount) {
-            report.partlyEqual(compared, memberCount, shadow);
+        } else if (compared < ensemble.memberCount()) {
+            report.result("equal on only %d of %d servers".formatted(compared, ensemble.memberCount()), true, summary);
         } else {
-            report.result(isEqual, shadow);
+            report.result("equal", true, summary);
         }
-        return isEqual ? ExitCode.OK : ExitCode.SOFTWARE;
+        return ExitCode.OK;
     }
 }

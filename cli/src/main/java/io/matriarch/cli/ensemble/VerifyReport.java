@@ -5,29 +5,31 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.report.Progress;
 import io.matriarch.admin.verify.Difference;
-import io.matriarch.admin.verify.MemoryObserver;
+import io.matriarch.admin.verify.DigestDifference;
+import io.matriarch.admin.verify.FollowSummary;
 import io.matriarch.admin.verify.ServerComparison;
-import io.matriarch.admin.verify.ShadowTree;
-import io.matriarch.admin.verify.Verification;
+import io.matriarch.admin.verify.VerifyListener;
 import io.matriarch.cli.terminal.AnsiStyle;
 import io.matriarch.cli.terminal.Wrapping;
+import io.matriarch.wire.Zxid;
 import io.matriarch.wire.text.Escapes;
 import io.matriarch.wire.text.Hex;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Prints the results of {@code verify} as text, or as one JSON object per line with a {@code kind} field. Zxids and digests are hexadecimal
- * strings, because many JSON parsers do not support 64-bit integers.
+ * strings, because many JSON parsers do not support 64-bit integers. Thread-safe, so that a shutdown hook can end the report.
  */
-final class VerifyReport implements Verification.Listener {
+final class VerifyReport implements VerifyListener {
     /** The maximum number of differences printed per server. The rest are only counted. */
     static final int MAX_SHOWN = 10;
 
@@ -41,43 +43,109 @@ final class VerifyReport implements Verification.Listener {
 
     private final List<String> details = new ArrayList<>();
 
-    VerifyReport(PrintWriter out, Progress progress, boolean isJson) {
+    /** Whether the run has {@code --for}, and so gets a summary. */
+    private final boolean isTimed;
+
+    private Phase phase = Phase.STARTING;
+
+    private enum Phase {
+        STARTING,
+        /** An event has occurred during a timed run. Lines are printed at once, because the verdict may be days away. */
+        FOLLOWING,
+        CONCLUDING,
+        /** The verdict has been printed, and nothing may follow it. */
+        ENDED
+    }
+
+    VerifyReport(PrintWriter out, Progress progress, boolean isJson, boolean isTimed) {
         this.isVerdictFirst = AnsiStyle.isTerminal() && !isJson;
         this.out = out;
         this.progress = progress;
         this.isJson = isJson;
+        this.isTimed = isTimed;
     }
 
-    void joined(MemoryObserver observer, long ownId) {
-        ShadowTree shadow = observer.shadow();
-        print(
-                "joined %s, server %d, in epoch %d as observer %d; received %s, %,d znodes"
-                        .formatted(
-                                observer.leader(),
-                                observer.leaderSid(),
-                                observer.epoch(),
-                                ownId,
-                                observer.method(),
-                                shadow.tree().nodeCount()),
-                fields(
-                        "kind", "joined",
-                        "leader", observer.leader().toString(),
-                        "sid", observer.leaderSid(),
-                        "epoch", observer.epoch(),
-                        "observer", ownId,
-                        "znodes", shadow.tree().nodeCount()));
+    @Override
+    public synchronized void joined(Join join) {
+        String text = "joined %s, server %d, in epoch %d as observer %d; received %s, %,d znodes"
+                .formatted(join.leader(), join.leaderSid(), join.epoch(), join.ownId(), join.method(), join.znodes());
+        Map<String, @Nullable Object> fields = fields(
+                "kind", "joined",
+                "leader", join.leader().toString(),
+                "sid", join.leaderSid(),
+                "epoch", join.epoch(),
+                "observer", join.ownId(),
+                "znodes", join.znodes());
+        if (phase == Phase.STARTING) {
+            print(text, fields);
+        } else {
+            event(text, fields);
+        }
     }
 
-    void doubtful(ShadowTree shadow) {
-        ShadowTree.Mismatch mismatch = Objects.requireNonNull(shadow.mismatch());
+    @Override
+    public void disconnected(String why) {
+        event(why, fields("kind", "disconnected", "why", why));
+    }
+
+    @Override
+    public void gap(Zxid after, Zxid upTo) {
+        event(
+                "gap: a snapshot replaces the transactions after %s, up to %s".formatted(after, upTo),
+                fields("kind", "gap", "after", after.toString(), "zxid", upTo.toString()));
+    }
+
+    @Override
+    public void truncated(Zxid zxid) {
+        event(
+                "the leader's history lacks %s, which an earlier leader sent: requesting a new snapshot"
+                        .formatted(zxid),
+                fields("kind", "truncated", "zxid", zxid.toString()));
+    }
+
+    @Override
+    public synchronized void doubtful(Zxid zxid) {
+        startEvents();
         print(
                 "digest differs after %s, but the snapshot was taken during writes: requesting a new snapshot"
-                        .formatted(mismatch.zxid()),
-                fields("kind", "doubtful", "zxid", mismatch.zxid().toString()));
+                        .formatted(zxid),
+                fields("kind", "doubtful", "zxid", zxid.toString()));
     }
 
-    void digest(ShadowTree shadow) {
-        ShadowTree.Mismatch mismatch = shadow.mismatch();
+    @Override
+    public void lasting(Zxid zxid) {
+        event(
+                "digest keeps differing since %s: comparing the znodes".formatted(zxid),
+                fields("kind", "lasting", "zxid", zxid.toString()));
+    }
+
+    @Override
+    public void decided(DigestDifference difference) {
+        Map<String, @Nullable Object> fields = fields("kind", "digestDifference");
+        fields.putAll(FollowSummaryFormat.json(difference));
+        event(FollowSummaryFormat.text(difference), fields);
+    }
+
+    /** Prints an event with its time, so that it can be found in the servers' logs. */
+    private synchronized void event(String text, Map<String, @Nullable Object> fields) {
+        startEvents();
+        String time = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
+        fields.put("time", time);
+        print(time + " " + text, fields);
+    }
+
+    private void startEvents() {
+        if (isTimed && phase == Phase.STARTING) {
+            phase = Phase.FOLLOWING;
+            printDetails();
+        }
+    }
+
+    /** Reports the digests when the time is over. */
+    synchronized void digest(FollowSummary.Digests digests) {
+        conclude();
+        FollowSummary.Mismatch mismatch = digests.mismatch();
+        Zxid lastEqual = digests.lastEqual();
         if (mismatch != null) {
             print(
                     "digest DIFFERS after %s: the leader reports %s, the observer computes %s; the znodes decide"
@@ -88,27 +156,26 @@ final class VerifyReport implements Verification.Listener {
                             "zxid", mismatch.zxid().toString(),
                             "leaderDigest", Hex.of(mismatch.leaders()),
                             "digest", Hex.of(mismatch.local())));
-        } else if (shadow.lastEqual() != null) {
-            String share =
-                    shadow.matchedCount() == shadow.comparedCount() ? "each" : "%,d".formatted(shadow.matchedCount());
+        } else if (lastEqual != null) {
+            String share = digests.matched() == digests.compared() ? "each" : "%,d".formatted(digests.matched());
             print(
                     "digest equal after %s of the %,d transactions compared, the last %s"
-                            .formatted(share, shadow.comparedCount(), shadow.lastEqual()),
+                            .formatted(share, digests.compared(), lastEqual),
                     fields(
                             "kind",
                             "digest",
                             "equal",
                             true,
                             "zxid",
-                            shadow.lastEqual().toString(),
+                            lastEqual.toString(),
                             "compared",
-                            shadow.comparedCount()));
+                            digests.compared()));
         } else {
             print(
-                    shadow.withoutDigestCount() == 0
+                    digests.withoutDigest() == 0
                             ? "digest: not compared, because no transaction arrived from the leader"
                             : "digest: the leader sends none (disabled, or ZooKeeper before 3.6)",
-                    fields("kind", "digest", "equal", null, "withoutDigest", shadow.withoutDigestCount()));
+                    fields("kind", "digest", "equal", null, "withoutDigest", digests.withoutDigest()));
         }
     }
 
@@ -157,41 +224,67 @@ final class VerifyReport implements Verification.Listener {
         print("NOT COMPARED: " + why, fields("kind", "notCompared", "why", why));
     }
 
-    void result(@Nullable Boolean isEqual, ShadowTree shadow) {
-        result(isEqual == null ? "not verified" : isEqual ? "equal" : "NOT EQUAL", isEqual, shadow);
+    /** Ends a run that could not be completed. {@code summary} is null if the observer never joined. */
+    synchronized void abort(String why, @Nullable FollowSummary summary) {
+        conclude();
+        notCompared(why);
+        if (summary != null) {
+            unverifiedOrDifferent(summary);
+        }
+        finish();
     }
 
-    /** Reports equal trees when some members were neither listed nor found. */
-    void partlyEqual(int compared, int memberCount, ShadowTree shadow) {
-        result("equal on only %d of %d servers".formatted(compared, memberCount), true, shadow);
+    /** Gives the verdict of a run that has not shown equality. A difference in the znodes counts, whatever happened later. */
+    void unverifiedOrDifferent(FollowSummary summary) {
+        if (summary.areZnodesDifferent()) {
+            result("NOT EQUAL", false, summary);
+        } else {
+            result("not verified", null, summary);
+        }
     }
 
-    /** Reports the result of {@code --leader-only}, which says nothing about equality. */
-    void leaderConsistent(ShadowTree shadow) {
-        result("leader consistent", null, shadow);
-    }
-
-    private void result(String word, @Nullable Boolean isEqual, ShadowTree shadow) {
-        String zxid = shadow.tree().lastApplied().toString();
-        String digest = Hex.of(shadow.tree().digest());
+    /** Prints the summary and the verdict. */
+    synchronized void result(String word, @Nullable Boolean isEqual, FollowSummary summary) {
+        if (phase == Phase.ENDED) {
+            return;
+        }
+        if (isTimed) {
+            print(FollowSummaryFormat.text(summary), FollowSummaryFormat.json(summary));
+        }
+        String zxid = summary.tree().zxid().toString();
+        String digest = Hex.of(summary.tree().digest());
         printNow(
                 "%s at zxid %s, %,d znodes, digest %s"
-                        .formatted(word, zxid, shadow.tree().nodeCount(), digest),
+                        .formatted(word, zxid, summary.tree().znodes(), digest),
                 fields(
                         "kind", "result",
                         "equal", isEqual,
                         "zxid", zxid,
-                        "znodes", shadow.tree().nodeCount(),
+                        "znodes", summary.tree().znodes(),
                         "digest", digest));
+        finish();
+    }
+
+    private void conclude() {
+        phase = phase == Phase.ENDED ? phase : Phase.CONCLUDING;
     }
 
     /** Prints the details that waited for the verdict. Call it also if there is no verdict. */
-    void finish() {
-        details.forEach(text -> printNow(text, fields()));
+    synchronized void finish() {
+        printDetails();
+        phase = Phase.ENDED;
     }
 
-    private void print(String text, Map<String, @Nullable Object> fields) {
-        if (isVerdictFirst) {
+    private void printDetails() {
+        details.forEach(text -> printNow(text, fields()));
+        details.clear();
+    }
+
+    private synchronized void print(String text, Map<String, @Nullable Object> fields) {
+        if (phase == Phase.ENDED) {
+            return;
+        }
+        if (isVerdictFirst && phase != Phase.FOLLOWING) {
             details.add(text);
         } else {
             printNow(text, fields);
@@ -208,7 +301,7 @@ final class VerifyReport implements Verification.Listener {
         out.flush();
     }
 
-    private static Map<String, @Nullable Object> fields(@Nullable Object... namesAndValues) {
+    static Map<String, @Nullable Object> fields(@Nullable Object... namesAndValues) {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         for (int i = 0; i < namesAndValues.length; i += 2) {
             fields.put(String.valueOf(namesAndValues[i]), namesAndValues[i + 1]);

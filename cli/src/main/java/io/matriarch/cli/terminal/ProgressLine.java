@@ -11,10 +11,17 @@ public final class ProgressLine implements Progress {
 
     private final PrintWriter err;
     private final boolean isTerminal;
+    private final long reportEveryNanos;
     private long lastShownNanos = System.nanoTime();
     private boolean isLineDrawn;
 
     public ProgressLine(PrintWriter err, boolean isTerminal) {
+        this(err, isTerminal, 0);
+    }
+
+    /** For an operation that takes {@code durationMillis}. A longer one prints less often, down to a line in five minutes. */
+    public ProgressLine(PrintWriter err, boolean isTerminal, long durationMillis) {
+        this.reportEveryNanos = Math.max(REPORT_EVERY_NANOS, Math.min(durationMillis / 1000, 300_000) * 1_000_000);
         this.err = err;
         this.isTerminal = isTerminal;
     }
@@ -22,7 +29,7 @@ public final class ProgressLine implements Progress {
     @Override
     public void show(Supplier<String> text) {
         long now = System.nanoTime();
-        if (now - lastShownNanos < (isTerminal ? REDRAW_EVERY_NANOS : REPORT_EVERY_NANOS)) {
+        if (now - lastShownNanos < (isTerminal ? REDRAW_EVERY_NANOS : reportEveryNanos)) {
             return;
         }
         lastShownNanos = now;

@@ -10,6 +10,7 @@ import io.matriarch.wire.quorum.PacketType;
 import io.matriarch.wire.quorum.QuorumPacket;
 import java.io.Closeable;
 import java.io.DataInputStream;
+import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -19,6 +20,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** A quorum port that follows a script for one observer after the other: handshake, then what it is told to say. */
 final class FakeLeader implements Closeable {
@@ -26,12 +29,23 @@ final class FakeLeader implements Closeable {
 
     private final ServerSocket port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
     private final List<QuorumPacket> heard = Collections.synchronizedList(new ArrayList<>());
+    private volatile @Nullable Socket observer;
 
-    FakeLeader(List<QuorumPacket> beforeAck, List<QuorumPacket> afterAck) throws IOException {
+    /**
+     * The script for one connection.
+     *
+     * @param configuration the text in NEWLEADER
+     * @param closes whether the leader closes the connection after {@code live}
+     */
+    record Script(
+            long epoch, List<QuorumPacket> history, String configuration, List<QuorumPacket> live, boolean closes) {}
+
+    /** Follows one script for each connection. The last one is repeated. */
+    FakeLeader(Script... scripts) throws IOException {
         Thread thread = new Thread(
                 () -> {
-                    while (!port.isClosed()) {
-                        serve(beforeAck, afterAck);
+                    for (int i = 0; !port.isClosed(); i++) {
+                        serve(scripts[Math.min(i, scripts.length - 1)]);
                     }
                 },
                 "fake-leader");
@@ -41,39 +55,64 @@ final class FakeLeader implements Closeable {
 
     /** A leader of epoch 2 that sends all its history and {@code live} afterwards. */
     static FakeLeader of(List<QuorumPacket> history, List<QuorumPacket> live) throws IOException {
-        List<QuorumPacket> before = new ArrayList<>(history);
-        before.add(QuorumPacket.of(PacketType.NEWLEADER, Zxid.of(2, 0).value()));
-        List<QuorumPacket> after = new ArrayList<>(live);
-        after.add(0, QuorumPacket.of(PacketType.UPTODATE, -1));
-        return new FakeLeader(before, after);
+        return new FakeLeader(new Script(2, history, "", live, false));
+    }
+
+    /** Returns its line in a configuration. */
+    String line(long sid) {
+        return "server.%d=127.0.0.1:%d:1:participant\n".formatted(sid, port.getLocalPort());
     }
 
     /** A configuration that names it as server 7. */
     Path config(Path directory) throws IOException {
-        return Files.writeString(
-                directory.resolve("zoo.cfg"),
-                "dataDir=/nowhere\nserver.7=127.0.0.1:%d:1:participant\n".formatted(port.getLocalPort()));
+        return Files.writeString(directory.resolve("zoo.cfg"), "dataDir=/nowhere\n" + line(7));
     }
 
     /** What the observer sent. */
     List<QuorumPacket> heard() {
-        return heard;
+        return List.copyOf(heard);
     }
 
-    private void serve(List<QuorumPacket> beforeAck, List<QuorumPacket> afterAck) {
+    List<QuorumPacket> heard(int type) {
+        return heard().stream().filter(packet -> packet.type() == type).toList();
+    }
+
+    /** Sends a packet to the current observer, after its script has ended. */
+    void send(QuorumPacket packet) throws IOException {
+        send(Objects.requireNonNull(observer), packet);
+    }
+
+    private void serve(Script script) {
         try (Socket socket = port.accept()) {
+            observer = socket;
             socket.setSoTimeout(FOREVER_MILLIS);
             DataInputStream in = new DataInputStream(socket.getInputStream());
             heard.add(read(in));
             Bytes version = new LeaderInfo(LearnerInfo.PROTOCOL_VERSION, Capabilities.NONE).encode();
-            send(socket, QuorumPacket.of(PacketType.LEADERINFO, Zxid.of(2, 0).value(), version));
+            send(
+                    socket,
+                    QuorumPacket.of(
+                            PacketType.LEADERINFO, Zxid.of(script.epoch(), 0).value(), version));
             heard.add(read(in));
-            for (QuorumPacket packet : beforeAck) {
+            for (QuorumPacket packet : script.history()) {
+                send(socket, packet);
+                if (packet.type() == PacketType.SNAP) {
+                    sendEmptySnapshot(new DataOutputStream(socket.getOutputStream()));
+                }
+            }
+            send(
+                    socket,
+                    QuorumPacket.of(
+                            PacketType.NEWLEADER,
+                            Zxid.of(script.epoch(), 0).value(),
+                            Bytes.utf8(script.configuration())));
+            heard.add(read(in));
+            send(socket, QuorumPacket.of(PacketType.UPTODATE, -1));
+            for (QuorumPacket packet : script.live()) {
                 send(socket, packet);
             }
-            heard.add(read(in));
-            for (QuorumPacket packet : afterAck) {
-                send(socket, packet);
+            if (script.closes()) {
+                socket.shutdownOutput();
             }
             while (true) {
                 heard.add(read(in));
@@ -85,6 +124,17 @@ final class FakeLeader implements Closeable {
 
     private static void send(Socket socket, QuorumPacket packet) throws IOException {
         socket.getOutputStream().write(packet.encode().toByteArray());
+    }
+
+    /** Sends a tree that has only its root (ZAB-9). */
+    private static void sendEmptySnapshot(DataOutputStream out) throws IOException {
+        out.write(new byte[4 * Integer.BYTES]); // no sessions, no ACLs, the empty path, no data
+        out.writeLong(-1); // the open ACL
+        out.write(new byte[6 * Long.BYTES + 3 * Integer.BYTES]); // the Stat
+        for (String text : List.of("/", "BenWasHere")) {
+            out.writeInt(text.length());
+            out.writeBytes(text);
+        }
     }
 
     private static QuorumPacket read(DataInputStream in) throws IOException {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.cli.backup.BackupCommand;
 import io.matriarch.harness.ensemble.FreePorts;
+import io.matriarch.harness.proxy.TcpProxy;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.MatriarchServer;
 import io.matriarch.server.config.ConfigCheck;
@@ -12,9 +13,11 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import javax.security.auth.login.Configuration;
 import org.junit.jupiter.api.AfterAll;
@@ -127,6 +130,34 @@ class VerifySecuredEnsembleTest {
                 .as(out.toString())
                 .isZero();
         assertThat(out.toString()).contains("equal on only 1 of 2 servers");
+    }
+
+    @Test
+    void rejoin_usesTheStoresThatTheFilesHoldThen(@TempDir Path own) throws Exception {
+        Path trusted = directory.resolve(untrusted.file().getFileName());
+        Path store = Files.copy(trusted, own.resolve("renewed.p12"));
+        List<Integer> ports = Pattern.compile("server\\.\\d=127.0.0.1:(\\d+)")
+                .matcher(settings)
+                .results()
+                .map(line -> Integer.valueOf(line.group(1)))
+                .toList();
+        try (TcpProxy first = new TcpProxy(ports.get(0));
+                TcpProxy second = new TcpProxy(ports.get(1))) {
+            String text = settings.replace(trusted.toString(), store.toString())
+                    .replace(":" + ports.get(0) + ":", ":" + first.port() + ":")
+                    .replace(":" + ports.get(1) + ":", ":" + second.port() + ":");
+            try (BackgroundVerify run =
+                    new BackgroundVerify("--config", Files.writeString(own.resolve("zoo.cfg"), text), "--for", "3d")) {
+                run.awaitLine("joined", 1);
+                Files.copy(untrusted.file(), store, StandardCopyOption.REPLACE_EXISTING);
+                first.breakConnections();
+                second.breakConnections();
+                assertThat(run.awaitLine("disconnected", 2).path("why").asText())
+                        .contains("trust store");
+                Files.copy(trusted, store, StandardCopyOption.REPLACE_EXISTING);
+                run.awaitLine("joined", 2);
+            }
+        }
     }
 
     @Test

@@ -58,7 +58,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Digest written by: unknown, and no digest matches from a snapshot or the start of an epoch on. Mismatch found by: the same. The
  * command fails, because the files may not belong together. To use them anyway, start a server on a copy and back it up.
  *
- * <p>Digest written by: the leader. Mismatch found by: {@code ensemble verify}. The command reports it. The result depends only on the
+ * <p>Digest written by: the leader. Mismatch found by: {@code ensemble verify}. The command reports it, and decides a lasting one by the
  * znodes that it reads from every server.
  *
  * <p>A server records the last match in {@code version-2/durable}, so it never needs to know who wrote a stored digest.
