@@ -13,7 +13,7 @@ final class StreamDelay {
 
     /** Returns the delay of a transaction that the leader stamped at {@code sentMillis}. {@code nowMillis} is from a monotonic clock. */
     long millisOf(long sentMillis, long nowMillis) {
-        long offsetMillis = nowMillis - sentMillis;
+        double offsetMillis = (double) (nowMillis - sentMillis);
         fastestMillis = Math.min(offsetMillis, fastestMillis + (nowMillis - lastMillis) / DRIFT);
         lastMillis = nowMillis;
         return Math.round(offsetMillis - fastestMillis);

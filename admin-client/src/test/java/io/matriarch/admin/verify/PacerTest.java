@@ -27,7 +27,7 @@ class PacerTest {
 
     @Test
     void longWork_getsALongerPause() {
-        for (int i = 0; i < 3; i++) {
+        for (long i = 0; i < 3; i++) {
             assertThat(pacer.isReady(i * 100 * SECOND)).isTrue();
             pacer.ran(i * 100 * SECOND, (i + 1) * 100 * SECOND);
         }
