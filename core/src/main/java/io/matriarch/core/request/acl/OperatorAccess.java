@@ -63,11 +63,6 @@ public final class OperatorAccess {
         return access.permitsReading(policy, path, acl, identities);
     }
 
-    /** Whether {@code identities} belong to an administrator. With isolation, the root's ACL does not count, because clients may change it. */
-    public boolean isAdministrator(IsolationPolicy policy, List<Acl> rootAcl, List<Id> identities) {
-        return policy.isOn() ? AccessControl.isAdministrator(policy, identities) : isAdministrator(rootAcl, identities);
-    }
-
     /** Whether {@code identities} include the super user, or {@code acl} grants them all permissions through entries other than world. */
     public boolean isAdministrator(List<Acl> acl, List<Id> identities) {
         // An empty ACL would grant everything.
