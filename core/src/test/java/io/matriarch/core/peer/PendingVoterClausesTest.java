@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.PeerState;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** ELECTION-3.12 and ZAB-21: a leader whose pending configuration adds a voter. */
 class PendingVoterClausesTest {
@@ -66,5 +70,40 @@ class PendingVoterClausesTest {
         two.ackEpoch(1, Zxid.ZERO);
 
         assertThat(one.got()).anyMatch(packet -> packet.startsWith("NEWLEADER"));
+    }
+
+    /** Server 1 is empty, the next {@code withData} servers have data, and all others but the leader are absent. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anEmptyVoterCountsExactlyIfItAndTheAbsentServersAreNoQuorumOfThePendingConfiguration(boolean reportsFirst) {
+        for (int before = 2; before <= 6; before++) {
+            for (int after = before + 1; after <= 7; after++) {
+                for (int withData = 0; withData <= before - 2; withData++) {
+                    int absent = after - withData - 2;
+                    int counted = 1 + withData + (1 + absent > after / 2 ? 0 : 1);
+                    assertThat(endsDiscovery(leaderWhileGrowing(before, after), withData, reportsFirst))
+                            .as("%d voters grow to %d, and %d learners have data", before, after, withData)
+                            .isEqualTo(counted > after / 2);
+                }
+            }
+        }
+    }
+
+    private static boolean endsDiscovery(PeerFixture leader, int withData, boolean isEmptyFirst) {
+        ScriptedLearner empty = leader.learner(1).ofOursThatIsEmpty().followerInfo(0);
+        List<ScriptedLearner> others = IntStream.range(2, 2 + withData)
+                .mapToObj(sid -> leader.learner(sid).followerInfo(1))
+                .toList();
+        if (empty.got().isEmpty()) {
+            return false; // too few servers for a new epoch
+        }
+        if (isEmptyFirst) {
+            empty.ackEpoch(0, Zxid.ZERO);
+        }
+        others.forEach(other -> other.ackEpoch(1, Zxid.ZERO));
+        if (!isEmptyFirst) {
+            empty.ackEpoch(0, Zxid.ZERO);
+        }
+        return empty.got().stream().anyMatch(packet -> packet.startsWith("NEWLEADER"));
     }
 }

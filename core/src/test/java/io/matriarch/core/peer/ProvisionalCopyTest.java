@@ -10,6 +10,7 @@ import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.zab.ReplicationConfig;
+import io.matriarch.wire.Bytes;
 import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.Provenance;
 import io.matriarch.wire.ServerId;
@@ -109,6 +110,31 @@ class ProvisionalCopyTest {
         restart(wiped);
         assertThat(wiped.status().lastLogged()).isEqualTo(holder.status().lastLogged());
         assertThat(wiped.status().currentEpoch()).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 100, 300, 1000})
+    void aProposalThatDoesNotFitIntoAPieceIsAloneInTheNext(int pieceBytes) {
+        holder.with(ReplicationConfig.DEFAULT.withPieceBytes(pieceBytes));
+        ScriptedLearner follower = holder.leadsWith(2).get(0);
+        for (int xid = 1; xid <= 20; xid++) {
+            follower.forwards(7, xid, ScriptedClient.create("/a" + xid, 0));
+        }
+        List<CopyMessage.Piece> pieces = new ArrayList<>();
+        exchange(message -> !(message instanceof CopyMessage.Piece piece) || pieces.add(piece), wiped, holder.forget());
+
+        assertThat(pieces)
+                .filteredOn(piece -> !piece.records().isEmpty())
+                .hasSizeGreaterThan(1)
+                .allSatisfy(piece -> {
+                    List<Bytes> parts = new ArrayList<>(piece.snapshot());
+                    parts.addAll(piece.records());
+                    assertThat(parts.size() == 1
+                                    || parts.stream().mapToInt(Bytes::length).sum() <= pieceBytes)
+                            .isTrue();
+                });
+        restart(wiped);
+        assertThat(wiped.status().lastLogged()).isEqualTo(holder.status().lastLogged());
     }
 
     @Test

@@ -292,8 +292,11 @@ class LocalSessionTest {
         TestClient client = server.connected();
         server.moved.add(client.sessionId); // every transaction of it is refused
         client.send(ephemeral("/e"));
-        server.settle();
+        server.settleOne(); // the upgrade, and not yet the write
+
         assertThat(client.received()).containsExactly("closed");
+        server.settle();
+        assertThat(client.received()).isEmpty();
     }
 
     @Test

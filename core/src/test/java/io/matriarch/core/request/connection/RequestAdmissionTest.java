@@ -135,6 +135,35 @@ class RequestAdmissionTest {
         assertThat(readers).map(reader -> reader.isClosed).containsExactly(false, othersWait, false);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSlowReaderThatHoldsAnOverdraftIsDisconnectedOnlyIfARequestOfThatSizeWaits(boolean anotherWaits) {
+        host.connect(new Request.SetData("/", Bytes.wrap(new byte[LARGE]), -1), 1);
+        host.run(Senders.ROUND_MILLIS);
+        Sender reader = host.connect(Senders.write(500_000), 0);
+        Sender healthy = host.connect(Senders.write(500_000), 0);
+        List<Sender> filling = host.connect(30, Senders.write(100_000), 0);
+        host.commits = false;
+        for (Sender sender : filling) {
+            sender.unsent = service.requestBytes() > host.ledger.limitBytes(HeapLedger.Buffer.REQUESTS) / 2 ? 0 : 1;
+            host.run(Senders.ROUND_MILLIS);
+        }
+        host.server.loseOutcomes(); // these writes keep the pool full
+
+        reader.reads = false;
+        reader.unsent = 1;
+        host.run(100);
+        IntStream.range(0, 20).forEach(i -> reader.client.send(new Request.GetData("/", false)));
+        host.commits = true;
+        host.run(100);
+        healthy.unsent = anotherWaits ? 1 : 0;
+        host.run(2_000);
+
+        assertThat(reader.isClosed).isEqualTo(anotherWaits);
+        assertThat(healthy.answered).isEqualTo(anotherWaits ? 1 : 0);
+        assertThat(filling).noneMatch(sender -> sender.isClosed);
+    }
+
     @Test
     void aPipelineLeavesRoomForOthers() {
         Sender busy = host.connect(Senders.write(10_000), 1_000);

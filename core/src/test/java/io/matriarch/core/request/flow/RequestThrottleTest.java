@@ -13,9 +13,11 @@ import io.matriarch.wire.Bytes;
 import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.client.Reply;
 import io.matriarch.wire.client.Request;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Request throttling under overload (CLIENT-17). */
 class RequestThrottleTest {
@@ -214,5 +216,24 @@ class RequestThrottleTest {
             client.send(read);
             assertThat(client.received()).containsExactly(threshold < frameBytes ? "closed" : "#1 -101");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void throttledWrites_continueUnderTheNextLeader(boolean isOutcomeInDoubt) {
+        Server server = server(writes(1, 0, false));
+        TestClient first = server.connected();
+        List<TestClient> throttled = List.of(server.connected(), server.connected());
+        first.send(new Request.SetData("/", Bytes.EMPTY, -1));
+        throttled.forEach(client -> client.send(new Request.SetData("/", Bytes.EMPTY, -1)));
+
+        server.loseOutcomes();
+        server.clientService.suspend(server.now(), "the leader is lost");
+        server.mayYetPropose = isOutcomeInDoubt;
+        server.clientService.serve(server.now(), server);
+        server.settle();
+
+        assertThat(first.received()).containsExactly(isOutcomeInDoubt ? "closed" : "#1 0");
+        assertThat(throttled).allSatisfy(client -> assertThat(client.received()).containsExactly("#1 0"));
     }
 }

@@ -3,7 +3,9 @@ package io.matriarch.core.request.flow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.port.Effect;
+import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.request.ClientQueueLimits;
+import io.matriarch.core.request.MultiReadLimits;
 import io.matriarch.core.request.Server;
 import io.matriarch.core.request.TestClient;
 import io.matriarch.wire.Acl;
@@ -15,6 +17,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Answers wait for clients that have much to read, and for nobody else (CLIENT-16). */
 class SendWindowTest {
@@ -188,5 +192,24 @@ class SendWindowTest {
         assertThat(client.err(new Request.MultiRead(ops))).isEqualTo(ErrorCode.BAD_ARGUMENTS);
         assertThat(server.effects.stream().filter(Effect.CloseLink.class::isInstance))
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-1, " + ErrorCode.BAD_ARGUMENTS, "0, " + ErrorCode.OK, "1, " + ErrorCode.OK})
+    void theDataOfAMultiReadMayReachTheConfiguredLimit_andARefusalNamesIt(int spareBytes, int error) {
+        int limitBytes = 3 * KILO + spareBytes;
+        Server limited = new Server(
+                Server.CONFIG.withBounds(ClientQueueLimits.DEFAULT.withMultiRead(MultiReadLimits.of(0, limitBytes))));
+        limited.clientService.serve(limited.now(), limited);
+        TestClient client = limited.connected();
+        client.answer(new Request.SetData("/", Bytes.wrap(new byte[KILO]), -1));
+
+        assertThat(client.err(new Request.MultiRead(Collections.nCopies(3, new Request.GetData("/", false)))))
+                .isEqualTo(error);
+        assertThat(limited.effects)
+                .filteredOn(effect -> effect instanceof Effect.Trace trace
+                        && trace.event() instanceof TraceEvent.Warning warning
+                        && warning.text().contains("multiRead.maxResponseBytes=" + limitBytes))
+                .hasSize(error == ErrorCode.OK ? 0 : 1);
     }
 }

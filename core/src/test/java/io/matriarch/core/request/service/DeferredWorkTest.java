@@ -311,4 +311,36 @@ class DeferredWorkTest {
         assertThat(turns()).isEqualTo(9);
         assertThat(server.clientService.metrics().watchCount()).isZero();
     }
+
+    /** The number of znodes that a read visits decides, because each of these responses is tiny. */
+    @Test
+    void pipelinedReadsThatEachFitIntoATurnStillTakeTurns() {
+        start();
+        createNarrow(UNITS - 2);
+        IntStream.range(0, 20).forEach(i -> heavy.send(new Request.GetAllChildrenNumber("/narrow")));
+
+        // The second read exhausts the budget of a turn.
+        assertThat(turns()).isGreaterThanOrEqualTo(20 / 2 - 1);
+        assertThat(heavy.received()).hasSize(20);
+    }
+
+    @Test
+    void aSmallListingDoesNotWaitForTheSlicedReadsOfOthers() {
+        start();
+        createNarrow(2);
+        List<TestClient> counting =
+                IntStream.range(0, 8).mapToObj(i -> server.connected()).toList();
+        counting.forEach(client -> client.send(new Request.GetAllChildrenNumber("/wide")));
+        heavy.send(new Request.GetChildren("/narrow", false, false));
+
+        assertThat(heavy.received()).hasSize(1);
+        assertThat(counting).allSatisfy(client -> assertThat(client.received()).isEmpty());
+    }
+
+    private void createNarrow(int children) {
+        quiet.create("/narrow");
+        IntStream.range(0, children).forEach(i -> quiet.create("/narrow/" + i));
+        server.settle();
+        turns();
+    }
 }

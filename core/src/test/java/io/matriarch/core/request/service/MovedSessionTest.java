@@ -27,4 +27,16 @@ class MovedSessionTest {
         assertThat(moved.received()).containsExactly("closed");
         assertThat(staying.received()).isEmpty();
     }
+
+    @Test
+    void aFailedWriteElsewhereDoesNotCloseTheConnectionBeforeAnElection() {
+        TestClient moved = server.connected();
+        Request write = new Request.SetData("/absent", Bytes.EMPTY, -1);
+        server.submit(new WriteRequest(moved.sessionId, 7, write.opcode(), write.encode(), List.of()));
+        server.settle();
+        assertThat(moved.received()).isEmpty();
+
+        server.clientService.suspend(server.now(), "the leader is lost");
+        assertThat(moved.received()).containsExactly("closed");
+    }
 }

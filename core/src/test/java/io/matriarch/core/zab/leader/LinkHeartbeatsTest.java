@@ -35,4 +35,19 @@ class LinkHeartbeatsTest {
         assertThat(heartbeats.minTimeoutMillis(1000)).isEqualTo(450);
         assertThat(heartbeats.minTimeoutMillis(400)).isEqualTo(400);
     }
+
+    @ParameterizedTest
+    @CsvSource({"0, 400", "50, 400", "51, 404", "100, 600", "150, 800", "151, 800"})
+    void theTimeoutIsHalfTheMinimumPlusFourPeakLatencies_withinTheLimits(int peakMillis, int timeoutMillis) {
+        LinkHeartbeats heartbeats =
+                new LinkHeartbeats(Limits.ofTicks(1000, 10, 4).withHeartbeat(new HeartbeatConfig(400, 800)));
+        // The initial peak fades.
+        for (int beat = 1; beat <= 2000; beat++) {
+            heartbeats.sent(beat, beat * 100L * MILLI, 800);
+            heartbeats.echoed(beat, beat * 100L * MILLI);
+        }
+        heartbeats.delayed(peakMillis * MILLI);
+
+        assertThat(heartbeats.timeoutMillis()).isEqualTo(timeoutMillis);
+    }
 }

@@ -12,6 +12,7 @@ import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Zxid;
 import java.util.ArrayList;
 import java.util.List;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -92,5 +93,22 @@ class RecentCommitsTest {
         history.recentCommits().trim();
 
         assertThat(history.recentCommits().base()).isEqualTo(z(5, 1));
+    }
+
+    /** An evicted entry leaves a slot, which no limit counts. */
+    @Test
+    void evictedSlotsNeverOutnumberTheEntries_whateverTheSizeOfAnEviction() {
+        RecentCommits window = new RecentCommits(Zxid.ZERO, 10, isPinned -> Long.MAX_VALUE);
+        int counter = 0;
+        for (int batch = 1; batch <= 50; batch++) {
+            window.pin();
+            entries(1, counter + 1, counter + batch).forEach(window::add);
+            window.unpin();
+            counter += batch;
+
+            assertThat(window)
+                    .extracting("entries", InstanceOfAssertFactories.LIST)
+                    .hasSizeLessThanOrEqualTo(2 * 10 + 1);
+        }
     }
 }

@@ -9,6 +9,8 @@ import java.util.Arrays;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TimerLatenessTest {
     private static final long MILLI = 1_000_000;
@@ -65,5 +67,16 @@ class TimerLatenessTest {
                     expected - expected / 256, Arrays.stream(recent).sorted().toArray()[recent.length - 4]);
             assertThat(delay.nanos()).isEqualTo(expected);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, TimerLateness.STALL_MILLIS, TimerLateness.STALL_MILLIS + 1, 1_000})
+    void oneLateTimerRestoresTheFullRate(int lateMillis) {
+        clock.set(new Now(lateness.deadlineNanos() + lateMillis * MILLI, 0));
+        long nextHeartbeatNanos = clock.now().plusMillis(120);
+        lateness.postponeUntil(nextHeartbeatNanos);
+
+        assertThat(lateness.deadlineNanos() < nextHeartbeatNanos).isEqualTo(lateMillis > TimerLateness.STALL_MILLIS);
+        assertThat(lateness.allowanceMillis()).isZero();
     }
 }
