@@ -66,7 +66,7 @@ class DeclaredPartsTest {
                 assertThat(testClasses(words.get(1))).as(part.name()).anyMatch(name -> selects(words.get(2), name));
             }
         }
-        assertThat(Pattern.compile("[ =]([\\w-]+/[\\w/-]+\\.(?:sh|mjs))")
+        assertThat(Pattern.compile("[ =]([\\w-]+/[\\w/-]+\\.(?:sh|mjs|java))")
                         .matcher(script.replaceAll("need_upstream .*", ""))
                         .results())
                 .isNotEmpty()
