@@ -260,7 +260,7 @@ final class Looking implements Role {
             if (isForeign || integrity.dispute().excludes(n)) {
                 deliver(attempt -> attempt.ignored(now, from));
             } else {
-                adoptConfiguration(n);
+                adoptConfiguration(from, n);
                 deliver(attempt -> attempt.received(now, from, n));
             }
             // A server that withholds its vote responds to none, but an empty voter can do nothing without its claim.
@@ -320,8 +320,11 @@ final class Looking implements Role {
     }
 
     /** Adopts a newer configuration from a notification. If the membership changes, the votes are invalid and the election restarts. */
-    private void adoptConfiguration(Notification n) {
-        zab.configurations().hear(n.config());
+    private void adoptConfiguration(ServerId from, Notification n) {
+        // An unlisted observer can know this server by a name that the members cannot use.
+        if (zab.membership().committed().member(from) != null) {
+            zab.configurations().hear(n.config());
+        }
         if (NotifiedConfiguration.adopt(zab, n, integrity.ensemble())) {
             abandonConnector("the configuration changed");
             start("learned of configuration "

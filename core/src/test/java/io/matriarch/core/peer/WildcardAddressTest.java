@@ -40,6 +40,19 @@ class WildcardAddressTest {
         assertThat(leader.status().role()).as("and is still where it was").isEqualTo(PeerState.LEADING);
     }
 
+    /** An observer on the same host calls it localhost, which the members could not use. */
+    @Test
+    void theNameThatAnUnlistedObserverUsesIsNotPassedOn() {
+        PeerFixture leader = PeerFixture.reconfigurable(3, 3, diskWith(asWrittenBy(3)));
+        List<Member> local = new ArrayList<>(ALL_NAMED.members().values());
+        local.set(2, Member.parse(new ServerId(3), "localhost:5:6"));
+
+        leader.tellsOf(101, PeerState.LOOKING, Configuration.of(0, local, null));
+        leader.leadsWith(2, 1);
+
+        assertThat(leader.disk().committed()).isEqualTo(ESTABLISHED);
+    }
+
     /** Apache's leaders pass on what they have written. */
     @Test
     void whatAnotherHasWrittenAboutItselfDoesNotReplaceItsName() {
