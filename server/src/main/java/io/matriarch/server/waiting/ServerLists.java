@@ -25,7 +25,8 @@ final class ServerLists {
         if (other == null || other.version() != local.version()) {
             return null; // the older configuration is about to be replaced by the newer one
         }
-        if (other.member(self) == null) {
+        // An observer can join without being listed.
+        if (other.member(self) == null && !local.isObserver(self)) {
             return "its server list does not include server " + self;
         } else if (!other.participants().equals(local.participants())) {
             return "its server list has the voters " + names(other.participants()) + ", but this server's list has "
