@@ -17,6 +17,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -28,7 +30,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Swaps generated installations with the commands that {@code adopt} prints. Each has one defect at first, which must block the migration.
- * Without the defect it must be approved, and the swapped server must join two ZooKeeper servers and behave as before.
+ * Without the defect it must be approved, and the swapped server must join two ZooKeeper servers and behave as before. Before
+ * the swap, the observer of step 2 runs next to it.
  *
  * <p>The release check generates 32 installations.
  */
@@ -137,6 +140,11 @@ class AdoptionMatrix {
             assertThat(log).content().startsWith(logged);
             assertThat(server.home.resolve("logs").toFile().list()).containsOnly("own.log", "gc.log");
             assertThat(server.home.resolve("data").toFile().list()).containsOnly("myid", "version-2");
+            if (seed % 6 != 3) {
+                serveReads(server, report.get("stages").get(1));
+                assertThat(log).content().startsWith(logged).doesNotContain("Matriarch");
+                assertThat(behavior(server)).isEqualTo(before);
+            }
             zooKeeper.terminate().awaitExit();
         }
         try {
@@ -146,6 +154,23 @@ class AdoptionMatrix {
         } finally {
             runStep(server, report.get("back"), "Stop Matriarch");
         }
+    }
+
+    /** The observer must share no port or file with ZooKeeper, and must leave nothing behind. */
+    private static void serveReads(GeneratedInstallation server, JsonNode stage) {
+        Matcher address = Pattern.compile("clients at 127.0.0.1:(\\d+)").matcher(stage.toString());
+        assertThat(address.find()).as("an address in %s", stage).isTrue();
+        int port = Integer.parseInt(address.group(1));
+        runStep(server, stage.get("steps"), "Configure observer");
+        try {
+            runStep(server, stage.get("steps"), "Start the observer");
+            await().atMost(BOUND).until(() -> Installation.ask(port, "srvr").contains("Mode: observer"));
+        } finally {
+            runStep(server, stage.get("back"), "Stop the observer");
+        }
+        runStep(server, stage.get("back"), "Delete");
+        assertThat(server.home.resolve("logs").toFile().list()).containsOnly("own.log", "gc.log");
+        assertThat(server.home.resolve("data").toFile().list()).containsOnly("myid", "version-2");
     }
 
     private static JsonNode adopt(GeneratedInstallation server, int exitCode) throws IOException {

@@ -31,6 +31,8 @@ import picocli.CommandLine.Spec;
                     + " compared with those of the running ZooKeeper. The trial loads the whole database, which takes as much time and memory as starting a"
                     + " server. It tests the data, the server's heap and the volume against the limits that ZooKeeper lacks."
                     + " It changes no files, so ZooKeeper can keep running.%n",
+            "For an ensemble, it prints four steps, each with its rollback: follow the transactions, serve reads as an"
+                    + " observer, vote, and migrate all servers. Take the first three on one server.%n",
             "Run it on each server, as the user who owns the data or as root. Exit codes: 0 ready to migrate, 1 a"
                     + " problem blocks the migration, 2 no installation found.%n"
         },

@@ -38,6 +38,13 @@ final class AdoptionJson {
             MigrationSteps steps = new MigrationSteps(adoption, config);
             write(root.putArray("steps"), adoption.isMoved() ? List.of() : steps.migration());
             write(root.putArray("back"), steps.rollback());
+            ArrayNode stages = root.putArray("stages");
+            for (Stage stage : new MigrationStages(adoption, config).stages()) {
+                ObjectNode node =
+                        stages.addObject().put("number", stage.kind().number()).put("name", stage.kind().id);
+                write(node.putArray("steps"), stage.steps());
+                write(node.putArray("back"), stage.back());
+            }
         }
         CheckJson.write(root.putObject("check"), adoption.check());
         return CheckJson.text(root);
@@ -47,7 +54,7 @@ final class AdoptionJson {
         return path == null ? null : path.toString();
     }
 
-    private static void write(ArrayNode array, List<MigrationSteps.Step> steps) {
+    private static void write(ArrayNode array, List<Step> steps) {
         steps.forEach(step -> array.addObject().put("what", step.what()).put("command", step.command()));
     }
 }

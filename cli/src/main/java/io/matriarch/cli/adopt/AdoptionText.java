@@ -50,13 +50,7 @@ final class AdoptionText {
             details(adoption);
         }
         if (config != null && obstacles.isEmpty()) {
-            MigrationSteps steps = new MigrationSteps(adoption, config);
-            if (!adoption.isMoved()) {
-                text.title(config.isStandalone() ? "Steps:" : "Steps (one server at a time, the leader last):");
-                steps(steps.migration());
-            }
-            text.title("To roll back at any time:");
-            steps(steps.rollback());
+            stages(new MigrationStages(adoption, config));
         }
         if (!isFull) {
             text.title("Add --full to list the files, ports and limits that were checked.");
@@ -152,7 +146,31 @@ final class AdoptionText {
         out.println("  matriarch server --check --full " + ShellWords.line(words));
     }
 
-    private void steps(List<MigrationSteps.Step> steps) {
+    private void stages(MigrationStages plan) {
+        List<Stage> stages = plan.stages();
+        if (stages.size() == 1) {
+            steps("Steps:", stages.get(0).steps());
+            steps("To roll back at any time:", stages.get(0).back());
+            return;
+        }
+        for (Stage.Kind kind : Stage.Kind.values()) {
+            String title = "Step " + kind.number() + ": " + kind.title;
+            String obstacle = plan.omitted().get(kind);
+            if (obstacle != null) {
+                text.title(title);
+                text.sentence("Skip this step: " + obstacle + ".");
+            }
+            stages.stream().filter(stage -> stage.kind() == kind).forEach(stage -> {
+                steps(title, stage.steps());
+                steps("To roll back step " + kind.number() + ":", stage.back());
+            });
+        }
+    }
+
+    private void steps(String title, List<Step> steps) {
+        if (!steps.isEmpty()) {
+            text.title(title);
+        }
         for (int i = 0; i < steps.size(); i++) {
             text.sentence((i + 1) + ". " + steps.get(i).what());
             String command = steps.get(i).command();

@@ -32,29 +32,44 @@ final class MigrationSteps {
         this.commands = adoption.commands(config);
     }
 
-    /**
-     * One step.
-     *
-     * @param what the instruction, as a sentence
-     * @param command a shell command; null if the step is manual
-     */
-    record Step(String what, @Nullable String command) {}
-
-    /** Returns the steps to migrate from ZooKeeper to Matriarch. */
+    /** Returns the steps to migrate this server from ZooKeeper to Matriarch, as one of all servers. */
     List<Step> migration() {
-        List<Step> steps = new ArrayList<>();
-        if (commands.lacksTlsSettings()) {
-            steps.add(new Step(
-                    "This server accepts only TLS clients. Repeat adopt with --context or --client-configuration, which adds"
-                            + " the TLS settings to the commands below.",
-                    null));
-        }
+        List<Step> steps = new ArrayList<>(prerequisites());
         if (!isAlone) {
             steps.add(new Step("Find the leader, and migrate that server last.", status()));
-            steps.add(new Step(
-                    "Check that the ensemble keeps its quorum without this server.",
-                    commands.of("safe-to-stop " + config.self())));
         }
+        steps.addAll(replacement());
+        if (isAlone) {
+            steps.add(new Step("Check the server. Clients reconnect automatically.", status()));
+        } else {
+            steps.add(awaitRejoin(" Then repeat these steps on the next server."));
+            steps.add(verify("After the last server, verify that all servers have the same data", "--full"));
+        }
+        return steps;
+    }
+
+    /** Returns the steps to roll back to ZooKeeper. */
+    List<Step> rollback() {
+        List<Step> steps = new ArrayList<>(reversal());
+        if (!isAlone) {
+            steps.add(awaitRejoin(" Then repeat on the next server, the leader last."));
+        }
+        return steps;
+    }
+
+    /** Returns the steps without which the printed commands would not work. */
+    List<Step> prerequisites() {
+        return commands.lacksTlsSettings()
+                ? List.of(new Step(
+                        "This server accepts only TLS clients. Repeat adopt with --context or --client-configuration, which adds"
+                                + " the TLS settings to the commands below.",
+                        null))
+                : List.of();
+    }
+
+    /** Returns the steps that stop ZooKeeper and start Matriarch. */
+    List<Step> replacement() {
+        List<Step> steps = new ArrayList<>(isAlone ? List.of() : List.of(safeToStop()));
         if (adoption.check().heap().source().equals(ServerHeap.OPTION)) {
             steps.add(new Step(
                     "Set " + String.join(" ", adoption.options().heap()) + " in the server's JVM options.", null));
@@ -62,31 +77,37 @@ final class MigrationSteps {
         steps.addAll(storeDefaults());
         steps.add(new Step("Stop ZooKeeper" + untilEnd(), stopZooKeeper()));
         steps.add(startMatriarch());
-        steps.add(
-                isAlone
-                        ? new Step("Check the server. Clients reconnect automatically.", status())
-                        : new Step(
-                                "Wait until the server has rejoined the ensemble. Then repeat these steps on"
-                                        + " the next server.",
-                                status()));
-        if (!isAlone) {
-            steps.add(verify());
-        }
         return steps;
     }
 
-    /** Returns the steps to roll back to ZooKeeper. */
-    List<Step> rollback() {
-        List<Step> steps = new ArrayList<>();
-        steps.add(stopMatriarch());
-        steps.add(startZooKeeper());
-        if (!isAlone) {
-            steps.add(new Step(
-                    "Wait until the server has rejoined the ensemble. Then repeat on the next server,"
-                            + " the leader last.",
-                    status()));
+    /** Returns the steps that stop Matriarch and start ZooKeeper. */
+    List<Step> reversal() {
+        return List.of(stopMatriarch(), startZooKeeper());
+    }
+
+    /** Returns the steps that restart Matriarch. The start command is known only while ZooKeeper's options can be read. */
+    List<Step> restart() {
+        if (changesUnit()) {
+            return List.of(
+                    safeToStop(),
+                    new Step(
+                            "Restart Matriarch.",
+                            "systemctl restart " + adoption.around().service()));
         }
-        return steps;
+        return List.of(
+                safeToStop(),
+                stopMatriarch(),
+                adoption.isMoved() ? new Step("Start Matriarch as before.", null) : startMatriarch());
+    }
+
+    Step awaitRejoin(String then) {
+        return new Step("Wait until the server has rejoined the ensemble." + then, status());
+    }
+
+    private Step safeToStop() {
+        return new Step(
+                "Check that the ensemble keeps its quorum without this server.",
+                commands.of("safe-to-stop " + config.self()));
     }
 
     /** Writes the release's defaults to files, because an option of one start command would be lost at the next start. */
@@ -122,23 +143,22 @@ final class MigrationSteps {
     }
 
     /** The file's last line may lack its line break. If the file is new, the server's user must be able to read it. */
-    private static String append(List<String> lines, Path file) {
+    static String append(List<String> lines, Path file) {
         String command = "printf '%s\\n' '' " + ShellWords.line(lines) + " >> " + ShellWords.quoted(file);
         return Files.exists(file) ? command : command + " && chmod 644 " + ShellWords.quoted(file);
     }
 
     /** With TLS or SASL between servers, the command needs this server's configuration and security options. */
-    private Step verify() {
-        String what = "After the last server, verify that all servers have the same data";
+    Step verify(String what, String options) {
         if (!commands.verifiesAsServer()) {
-            return new Step(what + ".", commands.verify());
+            return new Step(what + ".", commands.verify(options));
         }
         String flags =
                 adoption.flags().stream().filter(SECURITY_OPTION.asPredicate()).collect(Collectors.joining(" "));
         return new Step(
                 what + ". Run this where the server's keys and passwords are readable"
                         + (flags.contains("=***") ? ", replacing *** with the real values." : "."),
-                (flags.isEmpty() ? "" : "JVMFLAGS=" + ShellWords.quoted(flags) + " ") + commands.verify());
+                (flags.isEmpty() ? "" : "JVMFLAGS=" + ShellWords.quoted(flags) + " ") + commands.verify(options));
     }
 
     private String status() {

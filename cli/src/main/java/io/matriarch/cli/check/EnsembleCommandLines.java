@@ -88,7 +88,12 @@ public final class EnsembleCommandLines {
 
     /** Returns the command line that compares the data of all servers. */
     public String verify() {
-        String subcommand = "verify --full";
+        return verify("--full");
+    }
+
+    /** Returns the command line of {@code ensemble verify} with these options. */
+    public String verify(String options) {
+        String subcommand = "verify " + options;
         // With --config, the addresses in the file replace those of the context.
         return verifiesAsServer()
                 ? line(subcommand, fileNamesServers() && !contextNamesServers() ? null : listedServers(), true)

@@ -22,7 +22,8 @@ public final class ShellLines {
         Matcher word = WORD.matcher(command);
         while (word.find()) {
             boolean isTooLong = line.length() + 1 + word.group().length() > width - GOES_ON.length();
-            if (!line.toString().isBlank() && isTooLong) {
+            boolean startsCommand = command.length() > width && word.group().equals("&&");
+            if (!line.toString().isBlank() && (isTooLong || startsCommand)) {
                 lines.add(line + GOES_ON);
                 line.setLength(0);
                 line.append(INDENT);

@@ -300,6 +300,8 @@ class AdoptCommandTest {
     void longCommands_goOnInTheNextLine() {
         assertThat(ShellLines.of("A='b  c' /bin/x --config /d start", 20))
                 .containsExactly("A='b  c' /bin/x \\", "    --config /d \\", "    start");
+        assertThat(ShellLines.of("cd /a && /bin/x start", 20))
+                .containsExactly("cd /a \\", "    && /bin/x \\", "    start");
         assertThat(ShellLines.of("kill 5", 20)).containsExactly("kill 5");
     }
 

@@ -76,12 +76,17 @@ public final class HostnameForecast {
 
     /** Returns a host that clients can verify with this server's certificate, if the key store is readable and names one. */
     public static Optional<String> clientHost(ServerConfig config) {
-        if (config.clientTls().isEmpty()) {
-            return Optional.empty();
-        }
+        return config.clientTls().flatMap(client -> firstHost(client.keys().keyStore()));
+    }
+
+    /** Returns a host for which the certificate of the quorum port is valid. */
+    public static Optional<String> quorumHost(ServerConfig config) {
+        return config.quorumTls().flatMap(quorum -> firstHost(quorum.keyStore()));
+    }
+
+    private static Optional<String> firstHost(KeyStoreFile keyStore) {
         try {
-            for (X509Certificate own :
-                    certificates(config.clientTls().get().keys().keyStore(), true)) {
+            for (X509Certificate own : certificates(keyStore, true)) {
                 Collection<List<?>> names = own.getSubjectAlternativeNames();
                 for (List<?> name : names == null ? List.<List<?>>of() : names) {
                     if (name.get(1) instanceof String host

@@ -13,101 +13,193 @@ import io.matriarch.harness.ensemble.ServerProcess;
 import io.matriarch.harness.process.ChildProcess;
 import io.matriarch.harness.process.ProcessCommand;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * What {@code matriarch adopt} says of running ZooKeeper servers, and the steps that it prints, followed to the letter while a client
- * writes; then back.
+ * An operator who takes running ZooKeeper servers through the steps that {@code matriarch adopt} prints, and back. The first three steps
+ * use the server with the highest id, which ZooKeeper's election prefers.
  */
-final class Adoption {
-    private static final Duration BOUND = Duration.ofSeconds(60);
-    private static final Duration ANSWER_BOUND = Duration.ofSeconds(2);
-    private static final int WRITTEN_IN_EACH_STEP = 20;
+public final class Adoption implements AutoCloseable {
+    private static final Duration BOUND = Duration.ofMinutes(2);
+    private static final Duration ANSWER_BOUND = Duration.ofSeconds(5);
     private static final String START = "matriarch server ";
+    private static final String STANDS = "matriarch.leader.stands";
 
     private final EnsembleProcess ensemble;
-    private final Map<ServerProcess, ChildProcess> matriarch = new LinkedHashMap<>();
+    private final ServerProcess first;
+    private final Runnable awaitWrites;
+    private final Map<ServerProcess, JsonNode> reports = new HashMap<>();
+    /** The processes that the printed commands have started, by their log. */
+    private final Map<Path, ChildProcess> matriarch = new HashMap<>();
 
-    /** Of Apache's servers that are laid out and do not run. */
-    Adoption(EnsembleProcess ensemble) {
+    /** {@code awaitWrites} returns when the ensemble has committed further writes. */
+    public Adoption(EnsembleProcess ensemble, Runnable awaitWrites) {
         this.ensemble = ensemble;
+        this.first = ensemble.server(ensemble.servers().size());
+        this.awaitWrites = awaitWrites;
     }
 
-    /** Returns what is wrong after it. */
-    Verdict thereAndBack() throws Exception {
-        ensemble.startAll();
-        ensemble.awaitServing(BOUND);
-        try (Writer writer = new Writer(ensemble.connectString(), "/written", Duration.ofMillis(10))) {
-            awaitWrites(writer);
-            List<ServerProcess> inOrder = new ArrayList<>(ensemble.servers());
-            if (inOrder.size() > 1) {
-                Collections.swap(inOrder, inOrder.indexOf(ensemble.leader()), inOrder.size() - 1);
-            }
-            for (ServerProcess server : inOrder) {
-                JsonNode adoption = adopt(server);
-                follow(adoption.path("steps"), server, inOrder.indexOf(server) == inOrder.size() - 1);
-                awaitWrites(writer);
-            }
-            for (ServerProcess server : inOrder) {
-                matriarch.get(server).terminate().awaitExit(BOUND);
-                server.startAs(Flavor.APACHE);
-                awaitServing(server);
-                awaitWrites(writer);
-            }
-            writer.stopWriting();
-            SortedMap<String, List<String>> trees = KillsInTurn.trees(ensemble);
-            List<String> paths = writer.acknowledgedNames().stream()
-                    .map(name -> writer.path() + "/" + name)
-                    .toList();
-            return new Verdict().requireAll(paths, trees).requireEqual(trees).requireSession(writer);
-        } finally {
-            matriarch.values().forEach(ChildProcess::close);
+    /** Step 1, for seconds instead of days. */
+    public void follow() throws IOException {
+        for (JsonNode step : stage(first, 1).required("steps")) {
+            String command = step.required("command").asText();
+            assertThat(command).contains("--for 3d");
+            shell(command.replace("--for 3d", "--for 3s")).run(BOUND).checked();
         }
     }
 
-    /** While the server runs. */
-    private static JsonNode adopt(ServerProcess server) throws IOException, InterruptedException {
-        CommandRun run = CommandRun.of("adopt", "--json", server.directory().toString());
-        assertThat(run.exit()).as(run.text()).isZero();
-        JsonNode adoption = new JsonMapper().readTree(run.text());
-        assertThat(adoption.path("release").asText()).isEqualTo("3.9.5");
-        assertThat(adoption.path("pid").asLong()).isEqualTo(server.pid());
-        assertThat(adoption.path("check").path("database").path("znodes").asInt())
-                .isGreaterThan(WRITTEN_IN_EACH_STEP);
-        return adoption;
+    /** Step 2. Returns the address that the steps give to clients. */
+    public InetSocketAddress serveReads() throws IOException {
+        JsonNode steps = stage(first, 2).required("steps");
+        run(steps, first, observerLog());
+        Matcher printed = Pattern.compile("clients at ([\\d.]+):(\\d+)").matcher(steps.toString());
+        assertThat(printed.find()).as("an address in %s", steps).isTrue();
+        InetSocketAddress address = new InetSocketAddress(printed.group(1), Integer.parseInt(printed.group(2)));
+        await("the observer, see " + observerLog()).atMost(BOUND).until(() -> hasMode(address, "observer"));
+        return address;
     }
 
-    private void follow(JsonNode steps, ServerProcess server, boolean isLast) throws Exception {
-        assertThat(steps).hasSizeGreaterThan(2);
+    /** Step 3, from a new report, because ZooKeeper may have restarted. */
+    public void vote() throws IOException {
+        reports.remove(first);
+        run(stage(first, 3).required("steps"), first, first.log());
+    }
+
+    /** Step 4. */
+    public void allServers() throws IOException {
+        for (ServerProcess server : others()) {
+            run(report(server).required("steps"), server, server.log());
+        }
+        run(stage(first, 4).required("steps"), first, first.log());
+        assertThat(Files.readString(zooCfg())).doesNotContain(STANDS);
+    }
+
+    /** Rolls back steps 4 and 3, or the only step of a standalone server. */
+    public void rollBackServers() throws IOException {
+        for (ServerProcess server : others()) {
+            run(report(server).required("back"), server, server.log());
+        }
+        run(stage(first, others().isEmpty() ? 4 : 3).required("back"), first, first.log());
+        assertThat(ensemble.running()).isEqualTo(ensemble.servers());
+    }
+
+    /** Rolls back step 2. */
+    public void removeObserver() throws IOException {
+        run(stage(first, 2).required("back"), first, observerLog());
+        assertThat(first.directory().resolve("data/matriarch-observer")).doesNotExist();
+    }
+
+    /** Kills the leader, which must be a ZooKeeper server, and restarts it after another server has taken over. */
+    public void changeLeader() {
+        ServerProcess leader = leader();
+        leader.kill();
+        awaitWrites.run();
+        leader.start();
+        awaitServing();
+    }
+
+    /** Leaves the voter of step 3 as the only server with the whole history. It must lead, but not once the other two are back. */
+    public void forceVoterToLead() {
+        ServerProcess leader = leader();
+        assertThat(leader).isNotSameAs(first);
+        ServerProcess lagging = ensemble.server(3 - leader.sid());
+        lagging.kill();
+        awaitWrites.run();
+        leader.kill();
+        lagging.start();
+        assertThat(leader()).isSameAs(first);
+        awaitWrites.run();
+        leader.start();
+        await("a ZooKeeper server to lead").atMost(BOUND).until(() -> others().stream()
+                .anyMatch(server -> hasMode(server.clientAddress(), "leader")));
+        awaitServing();
+    }
+
+    private ServerProcess leader() {
+        return await("a leader")
+                .atMost(BOUND)
+                .until(
+                        () -> ensemble.servers().stream()
+                                .filter(server -> hasMode(server.clientAddress(), "leader"))
+                                .toList(),
+                        leaders -> leaders.size() == 1)
+                .get(0);
+    }
+
+    /** Returns all servers but the first, the leader last. */
+    private List<ServerProcess> others() {
+        Map<Boolean, List<ServerProcess>> byRole = ensemble.servers().stream()
+                .filter(server -> server != first)
+                .collect(Collectors.partitioningBy(server -> hasMode(server.clientAddress(), "leader")));
+        return Stream.concat(byRole.get(false).stream(), byRole.get(true).stream())
+                .toList();
+    }
+
+    private Path zooCfg() {
+        return first.directory().resolve("zoo.cfg");
+    }
+
+    private Path observerLog() {
+        return first.directory().resolve("observer.log");
+    }
+
+    private JsonNode stage(ServerProcess server, int number) throws IOException {
+        return report(server).required("stages").findParents("number").stream()
+                .filter(stage -> stage.get("number").asInt() == number)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Runs adopt once for each server, while ZooKeeper is running there. */
+    private JsonNode report(ServerProcess server) throws IOException {
+        if (!reports.containsKey(server)) {
+            CommandRun run = CommandRun.of(
+                    "adopt",
+                    "--json",
+                    "--servers",
+                    ensemble.connectString(),
+                    server.directory().toString());
+            assertThat(run.exit()).as(run.text()).isZero();
+            JsonNode report = new JsonMapper().readTree(run.text());
+            assertThat(report.path("release").asText()).isEqualTo("3.9.5");
+            assertThat(report.path("pid").asLong()).isEqualTo(server.pid());
+            assertThat(report.at("/check/database/znodes").asInt()).isGreaterThan(20);
+            reports.put(server, report);
+        }
+        return reports.get(server);
+    }
+
+    /** Runs each command. A checkout has no zkServer.sh, so Matriarch runs in the foreground, and some steps are manual. */
+    private void run(JsonNode steps, ServerProcess server, Path log) {
+        assertThat(steps).isNotEmpty();
         for (JsonNode step : steps) {
-            String what = step.path("what").asText();
-            String command = step.path("command").asText();
-            for (ServerProcess member : ensemble.servers()) {
-                command = command.replace(
-                        ":PORT" + member.sid(), ":" + member.clientAddress().getPort());
-            }
-            if (what.startsWith("After the last server") && !isLast) {
-                continue;
-            }
+            String what = step.required("what").asText();
+            String command = step.path("command").asText("");
             if (command.contains(START)) {
-                // So that the process is the server's.
-                matriarch.put(
-                        server,
-                        shell(command.replace(START, "exec " + START))
-                                .appendOutputTo(server.log())
-                                .start());
-                awaitServing(server);
-                continue;
-            }
-            shell(command).run(BOUND).checked();
-            if (command.startsWith("kill ")) {
-                server.awaitOwnEnd(BOUND);
+                ProcessCommand start = shell(command.replace(START, "exec " + START));
+                matriarch.put(log, start.appendOutputTo(log).start());
+                awaitServing();
+            } else if (command.isEmpty() && what.startsWith("Stop")) {
+                matriarch.remove(log).terminate().awaitExit(BOUND);
+            } else if (command.isEmpty() && what.startsWith("Start ZooKeeper")) {
+                server.startAs(Flavor.APACHE);
+                awaitServing();
+            } else if (!command.isEmpty() && !what.startsWith("After the last server")) {
+                shell(command).run(BOUND).checked();
+                if (command.startsWith("kill ")) {
+                    server.awaitOwnEnd(BOUND);
+                }
             }
         }
     }
@@ -119,22 +211,45 @@ final class Adoption {
                 .firstOnPath(Installation.launcher().getParent());
     }
 
-    /** Whoever started it. */
-    private static void awaitServing(ServerProcess server) {
-        await(server + " to serve").atMost(BOUND).until(() -> isServing(server));
+    private void awaitServing() {
+        for (ServerProcess server : ensemble.servers()) {
+            await(server + " to serve").atMost(BOUND).until(() -> hasMode(server.clientAddress(), ""));
+        }
+        awaitWrites.run();
     }
 
-    private static boolean isServing(ServerProcess server) {
+    private static boolean hasMode(InetSocketAddress address, String mode) {
         try {
-            return FourLetterWord.send(server.clientAddress(), "srvr", ANSWER_BOUND)
-                    .contains("Mode: ");
+            return FourLetterWord.send(address, "srvr", ANSWER_BOUND).contains("Mode: " + mode);
         } catch (IOException notListening) {
             return false;
         }
     }
 
-    private static void awaitWrites(Writer writer) {
-        int before = writer.count();
-        await("writes").atMost(BOUND).until(() -> writer.count() >= before + WRITTEN_IN_EACH_STEP);
+    /** Waits for 20 further writes of each writer. */
+    public static void awaitWrites(List<Writer> writers) {
+        for (Writer writer : writers) {
+            int before = writer.count();
+            await("writes to " + writer.path()).atMost(BOUND).until(() -> writer.count() >= before + 20);
+        }
+    }
+
+    /** Stops the writers, and returns what the servers have lost of their znodes and sessions. */
+    List<Verdict.Complaint> losses(List<Writer> writers) throws Exception {
+        Verdict verdict = new Verdict();
+        for (Writer writer : writers) {
+            writer.stopWriting();
+            verdict.requireSession(writer);
+        }
+        List<String> paths = writers.stream()
+                .flatMap(writer -> writer.acknowledgedNames().stream().map(name -> writer.path() + "/" + name))
+                .toList();
+        SortedMap<String, List<String>> trees = KillsInTurn.trees(ensemble);
+        return verdict.requireAll(paths, trees).requireEqual(trees).complaints();
+    }
+
+    @Override
+    public void close() {
+        matriarch.values().forEach(ChildProcess::close);
     }
 }

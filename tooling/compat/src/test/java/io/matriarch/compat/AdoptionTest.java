@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.junit.VerifyTier;
+import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -22,6 +24,14 @@ class AdoptionTest {
     void aServerThatStandsAlone_movesThereAndBack() throws Exception {
         EnsembleProcess ensemble =
                 SERVERS.create("alone", Collections.nCopies(1, Flavor.APACHE), UnaryOperator.identity());
-        assertThat(new Adoption(ensemble).thereAndBack().complaints()).isEmpty();
+        ensemble.startAll();
+        ensemble.awaitServing(Clients.SERVING_BOUND);
+        try (Writer writer = new Writer(ensemble.connectString(), "/written", Duration.ofMillis(10));
+                Adoption adoption = new Adoption(ensemble, () -> Adoption.awaitWrites(List.of(writer)))) {
+            Adoption.awaitWrites(List.of(writer));
+            adoption.allServers();
+            adoption.rollBackServers();
+            assertThat(adoption.losses(List.of(writer))).isEmpty();
+        }
     }
 }

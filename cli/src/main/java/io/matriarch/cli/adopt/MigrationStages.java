@@ -1,0 +1,103 @@
+package io.matriarch.cli.adopt;
+
+import io.matriarch.cli.adopt.Stage.Kind;
+import io.matriarch.server.config.MemberConfig;
+import io.matriarch.server.config.ServerConfig;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+
+/** Selects the stages of a migration that apply to an installation, and assembles their steps. */
+final class MigrationStages {
+    private static final int FEWEST_VOTERS = 3;
+
+    private final Adoption adoption;
+    private final ServerConfig config;
+    private final MigrationSteps server;
+    private final Map<Kind, String> omitted = new EnumMap<>(Kind.class);
+
+    /** Requires a valid configuration. */
+    MigrationStages(Adoption adoption, ServerConfig config) {
+        this.adoption = adoption;
+        this.config = config;
+        this.server = new MigrationSteps(adoption, config);
+        if (config.leadership().algorithm().isOverDatagrams()) {
+            omitted.put(Kind.SERVE_READS, "it requires electionAlg=3");
+            omitted.put(Kind.VOTE, "it requires electionAlg=3");
+        } else if (!config.ownEntry().map(MemberConfig::isParticipant).orElse(false)) {
+            omitted.put(Kind.VOTE, "this server is an observer");
+        } else if (config.members().stream().filter(MemberConfig::isParticipant).count() < FEWEST_VOTERS) {
+            omitted.put(Kind.VOTE, "no leader can be elected without this server");
+        }
+        if (ObserverLayout.idFor(config).isEmpty()) {
+            omitted.put(Kind.SERVE_READS, "no server id is free for an observer");
+        }
+    }
+
+    /** Returns the reason for each stage that is impossible in this ensemble. */
+    Map<Kind, String> omitted() {
+        return config.isStandalone() || adoption.isMoved() ? Map.of() : omitted;
+    }
+
+    /** Returns the stages in their order. The last one is always {@link Kind#ALL_SERVERS}. */
+    List<Stage> stages() {
+        List<Stage> stages = new ArrayList<>();
+        if (!config.isStandalone() && !adoption.isMoved()) {
+            stages.add(follow());
+        }
+        if (!config.isStandalone() && !omitted.containsKey(Kind.SERVE_READS)) {
+            Stage reads = new ObserverSteps(adoption, config).stage();
+            if (!adoption.isMoved()) {
+                stages.add(reads);
+            } else if (ObserverLayout.exists(config)) {
+                stages.add(new Stage(Kind.SERVE_READS, List.of(), reads.back()));
+            }
+        }
+        boolean isPast = adoption.isMoved() && config.leadership().standing().stands();
+        if (config.isStandalone() || omitted.containsKey(Kind.VOTE) || isPast) {
+            stages.add(new Stage(
+                    Kind.ALL_SERVERS, adoption.isMoved() ? List.of() : server.migration(), server.rollback()));
+        } else {
+            stages.add(vote());
+            stages.add(allServers());
+        }
+        return stages;
+    }
+
+    private Stage follow() {
+        List<Step> steps = new ArrayList<>(server.prerequisites());
+        steps.add(server.verify("Compare every transaction with ZooKeeper's, and read the report", "--for 3d"));
+        return new Stage(Kind.FOLLOW, steps, List.of(new Step("Press Ctrl-C. The command changes nothing.", null)));
+    }
+
+    private Stage vote() {
+        StandsSetting setting = new StandsSetting(adoption, config);
+        List<Step> steps = new ArrayList<>();
+        if (!adoption.isMoved()) {
+            steps.addAll(setting.add());
+            steps.addAll(server.replacement());
+            steps.add(server.awaitRejoin(""));
+        }
+        List<Step> back = new ArrayList<>(server.reversal());
+        back.add(server.awaitRejoin(""));
+        back.addAll(setting.removeAfterRollback());
+        return new Stage(Kind.VOTE, steps, back);
+    }
+
+    private Stage allServers() {
+        List<Step> steps = new ArrayList<>();
+        steps.add(new Step(
+                "On each other server, the leader last, run adopt and replace ZooKeeper as in its step 3, but do not add "
+                        + StandsSetting.LINE + ".",
+                null));
+        steps.add(new StandsSetting(adoption, config).remove());
+        steps.addAll(server.restart());
+        steps.add(server.awaitRejoin(""));
+        steps.add(server.verify("Verify that all servers have the same data", "--full"));
+        return new Stage(
+                Kind.ALL_SERVERS,
+                steps,
+                List.of(new Step("On one server at a time, the leader last, roll back as in its step 3.", null)));
+    }
+}

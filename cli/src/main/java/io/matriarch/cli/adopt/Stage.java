@@ -1,0 +1,32 @@
+package io.matriarch.cli.adopt;
+
+import java.util.List;
+
+/**
+ * One of the four stages of a migration. The output and the manual call them steps 1 to 4.
+ *
+ * @param steps the instructions that lead to this stage; empty if this server has reached it
+ * @param back the instructions that undo them
+ */
+record Stage(Kind kind, List<Step> steps, List<Step> back) {
+
+    /** The stages, in their order. */
+    enum Kind {
+        FOLLOW("follow", "Follow"),
+        SERVE_READS("serve-reads", "Serve reads"),
+        VOTE("vote", "Vote"),
+        ALL_SERVERS("all-servers", "All servers");
+
+        final String id;
+        final String title;
+
+        Kind(String id, String title) {
+            this.id = id;
+            this.title = title;
+        }
+
+        int number() {
+            return ordinal() + 1;
+        }
+    }
+}
