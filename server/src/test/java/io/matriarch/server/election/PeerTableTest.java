@@ -11,7 +11,7 @@ class PeerTableTest {
     void anIdleNonMemberMakesRoomForAnother() {
         PeerTable table = new PeerTable(new ServerId(1));
         for (int i = 0; i < PeerTable.MAX_STRANGERS; i++) {
-            Objects.requireNonNull(table.getOrAdd(0, new ServerId(100 + i), "host" + i)).dialling = i + 1;
+            Objects.requireNonNull(table.getOrAdd(0, new ServerId(100 + i), "host" + i)).dialling = i + 1L;
         }
         assertThat(table.getOrAdd(0, new ServerId(2), "new")).isNull();
 
