@@ -39,7 +39,7 @@ final class AdoptionJson {
             write(root.putArray("steps"), adoption.isMoved() ? List.of() : steps.migration());
             write(root.putArray("back"), steps.rollback());
             ArrayNode stages = root.putArray("stages");
-            for (Stage stage : new MigrationStages(adoption, config).stages()) {
+            for (AdoptionStage stage : new MigrationStages(adoption, config).stages()) {
                 ObjectNode node =
                         stages.addObject().put("number", stage.kind().number()).put("name", stage.kind().id);
                 write(node.putArray("steps"), stage.steps());
@@ -54,7 +54,7 @@ final class AdoptionJson {
         return path == null ? null : path.toString();
     }
 
-    private static void write(ArrayNode array, List<Step> steps) {
+    private static void write(ArrayNode array, List<AdoptionStep> steps) {
         steps.forEach(step -> array.addObject().put("what", step.what()).put("command", step.command()));
     }
 }

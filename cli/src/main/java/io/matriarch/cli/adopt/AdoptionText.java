@@ -147,13 +147,13 @@ final class AdoptionText {
     }
 
     private void stages(MigrationStages plan) {
-        List<Stage> stages = plan.stages();
+        List<AdoptionStage> stages = plan.stages();
         if (stages.size() == 1) {
             steps("Steps:", stages.get(0).steps());
             steps("To roll back at any time:", stages.get(0).back());
             return;
         }
-        for (Stage.Kind kind : Stage.Kind.values()) {
+        for (AdoptionStage.Kind kind : AdoptionStage.Kind.values()) {
             String title = "Step " + kind.number() + ": " + kind.title;
             String obstacle = plan.omitted().get(kind);
             if (obstacle != null) {
@@ -167,7 +167,7 @@ final class AdoptionText {
         }
     }
 
-    private void steps(String title, List<Step> steps) {
+    private void steps(String title, List<AdoptionStep> steps) {
         if (!steps.isEmpty()) {
             text.title(title);
         }

@@ -1,6 +1,6 @@
 package io.matriarch.cli.adopt;
 
-import io.matriarch.cli.adopt.Stage.Kind;
+import io.matriarch.cli.adopt.AdoptionStage.Kind;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.ServerConfig;
 import java.util.ArrayList;
@@ -41,22 +41,22 @@ final class MigrationStages {
     }
 
     /** Returns the stages in their order. The last one is always {@link Kind#ALL_SERVERS}. */
-    List<Stage> stages() {
-        List<Stage> stages = new ArrayList<>();
+    List<AdoptionStage> stages() {
+        List<AdoptionStage> stages = new ArrayList<>();
         if (!config.isStandalone() && !adoption.isMoved()) {
             stages.add(follow());
         }
         if (!config.isStandalone() && !omitted.containsKey(Kind.SERVE_READS)) {
-            Stage reads = new ObserverSteps(adoption, config).stage();
+            AdoptionStage reads = new ObserverSteps(adoption, config).stage();
             if (!adoption.isMoved()) {
                 stages.add(reads);
             } else if (ObserverLayout.exists(config)) {
-                stages.add(new Stage(Kind.SERVE_READS, List.of(), reads.back()));
+                stages.add(new AdoptionStage(Kind.SERVE_READS, List.of(), reads.back()));
             }
         }
         boolean isPast = adoption.isMoved() && config.leadership().standing().stands();
         if (config.isStandalone() || omitted.containsKey(Kind.VOTE) || isPast) {
-            stages.add(new Stage(
+            stages.add(new AdoptionStage(
                     Kind.ALL_SERVERS, adoption.isMoved() ? List.of() : server.migration(), server.rollback()));
         } else {
             stages.add(vote());
@@ -65,29 +65,30 @@ final class MigrationStages {
         return stages;
     }
 
-    private Stage follow() {
-        List<Step> steps = new ArrayList<>(server.prerequisites());
+    private AdoptionStage follow() {
+        List<AdoptionStep> steps = new ArrayList<>(server.prerequisites());
         steps.add(server.verify("Compare every transaction with ZooKeeper's, and read the report", "--for 3d"));
-        return new Stage(Kind.FOLLOW, steps, List.of(new Step("Press Ctrl-C. The command changes nothing.", null)));
+        return new AdoptionStage(
+                Kind.FOLLOW, steps, List.of(new AdoptionStep("Press Ctrl-C. The command changes nothing.", null)));
     }
 
-    private Stage vote() {
+    private AdoptionStage vote() {
         StandsSetting setting = new StandsSetting(adoption, config);
-        List<Step> steps = new ArrayList<>();
+        List<AdoptionStep> steps = new ArrayList<>();
         if (!adoption.isMoved()) {
             steps.addAll(setting.add());
             steps.addAll(server.replacement());
             steps.add(server.awaitRejoin(""));
         }
-        List<Step> back = new ArrayList<>(server.reversal());
+        List<AdoptionStep> back = new ArrayList<>(server.reversal());
         back.add(server.awaitRejoin(""));
         back.addAll(setting.removeAfterRollback());
-        return new Stage(Kind.VOTE, steps, back);
+        return new AdoptionStage(Kind.VOTE, steps, back);
     }
 
-    private Stage allServers() {
-        List<Step> steps = new ArrayList<>();
-        steps.add(new Step(
+    private AdoptionStage allServers() {
+        List<AdoptionStep> steps = new ArrayList<>();
+        steps.add(new AdoptionStep(
                 "On each other server, the leader last, run adopt and replace ZooKeeper as in its step 3, but do not add "
                         + StandsSetting.LINE + ".",
                 null));
@@ -95,9 +96,10 @@ final class MigrationStages {
         steps.addAll(server.restart());
         steps.add(server.awaitRejoin(""));
         steps.add(server.verify("Verify that all servers have the same data", "--full"));
-        return new Stage(
+        return new AdoptionStage(
                 Kind.ALL_SERVERS,
                 steps,
-                List.of(new Step("On one server at a time, the leader last, roll back as in its step 3.", null)));
+                List.of(new AdoptionStep(
+                        "On one server at a time, the leader last, roll back as in its step 3.", null)));
     }
 }

@@ -33,14 +33,14 @@ final class MigrationSteps {
     }
 
     /** Returns the steps to migrate this server from ZooKeeper to Matriarch, as one of all servers. */
-    List<Step> migration() {
-        List<Step> steps = new ArrayList<>(prerequisites());
+    List<AdoptionStep> migration() {
+        List<AdoptionStep> steps = new ArrayList<>(prerequisites());
         if (!isAlone) {
-            steps.add(new Step("Find the leader, and migrate that server last.", status()));
+            steps.add(new AdoptionStep("Find the leader, and migrate that server last.", status()));
         }
         steps.addAll(replacement());
         if (isAlone) {
-            steps.add(new Step("Check the server. Clients reconnect automatically.", status()));
+            steps.add(new AdoptionStep("Check the server. Clients reconnect automatically.", status()));
         } else {
             steps.add(awaitRejoin(" Then repeat these steps on the next server."));
             steps.add(verify("After the last server, verify that all servers have the same data", "--full"));
@@ -49,8 +49,8 @@ final class MigrationSteps {
     }
 
     /** Returns the steps to roll back to ZooKeeper. */
-    List<Step> rollback() {
-        List<Step> steps = new ArrayList<>(reversal());
+    List<AdoptionStep> rollback() {
+        List<AdoptionStep> steps = new ArrayList<>(reversal());
         if (!isAlone) {
             steps.add(awaitRejoin(" Then repeat on the next server, the leader last."));
         }
@@ -58,9 +58,9 @@ final class MigrationSteps {
     }
 
     /** Returns the steps without which the printed commands would not work. */
-    List<Step> prerequisites() {
+    List<AdoptionStep> prerequisites() {
         return commands.lacksTlsSettings()
-                ? List.of(new Step(
+                ? List.of(new AdoptionStep(
                         "This server accepts only TLS clients. Repeat adopt with --context or --client-configuration, which adds"
                                 + " the TLS settings to the commands below.",
                         null))
@@ -68,55 +68,55 @@ final class MigrationSteps {
     }
 
     /** Returns the steps that stop ZooKeeper and start Matriarch. */
-    List<Step> replacement() {
-        List<Step> steps = new ArrayList<>(isAlone ? List.of() : List.of(safeToStop()));
+    List<AdoptionStep> replacement() {
+        List<AdoptionStep> steps = new ArrayList<>(isAlone ? List.of() : List.of(safeToStop()));
         if (adoption.check().heap().source().equals(ServerHeap.OPTION)) {
-            steps.add(new Step(
+            steps.add(new AdoptionStep(
                     "Set " + String.join(" ", adoption.options().heap()) + " in the server's JVM options.", null));
         }
         steps.addAll(storeDefaults());
-        steps.add(new Step("Stop ZooKeeper" + untilEnd(), stopZooKeeper()));
+        steps.add(new AdoptionStep("Stop ZooKeeper" + untilEnd(), stopZooKeeper()));
         steps.add(startMatriarch());
         return steps;
     }
 
     /** Returns the steps that stop Matriarch and start ZooKeeper. */
-    List<Step> reversal() {
+    List<AdoptionStep> reversal() {
         return List.of(stopMatriarch(), startZooKeeper());
     }
 
     /** Returns the steps that restart Matriarch. The start command is known only while ZooKeeper's options can be read. */
-    List<Step> restart() {
+    List<AdoptionStep> restart() {
         if (changesUnit()) {
             return List.of(
                     safeToStop(),
-                    new Step(
+                    new AdoptionStep(
                             "Restart Matriarch.",
                             "systemctl restart " + adoption.around().service()));
         }
         return List.of(
                 safeToStop(),
                 stopMatriarch(),
-                adoption.isMoved() ? new Step("Start Matriarch as before.", null) : startMatriarch());
+                adoption.isMoved() ? new AdoptionStep("Start Matriarch as before.", null) : startMatriarch());
     }
 
-    Step awaitRejoin(String then) {
-        return new Step("Wait until the server has rejoined the ensemble." + then, status());
+    AdoptionStep awaitRejoin(String then) {
+        return new AdoptionStep("Wait until the server has rejoined the ensemble." + then, status());
     }
 
-    private Step safeToStop() {
-        return new Step(
+    private AdoptionStep safeToStop() {
+        return new AdoptionStep(
                 "Check that the ensemble keeps its quorum without this server.",
                 commands.of("safe-to-stop " + config.self()));
     }
 
     /** Writes the release's defaults to files, because an option of one start command would be lost at the next start. */
-    private List<Step> storeDefaults() {
+    private List<AdoptionStep> storeDefaults() {
         String why = " ZooKeeper " + adoption.release() + " has the same defaults, so a rollback needs no change.";
-        List<Step> steps = new ArrayList<>();
+        List<AdoptionStep> steps = new ArrayList<>();
         List<String> lines = defaultsWith(true);
         if (!lines.isEmpty()) {
-            steps.add(new Step(
+            steps.add(new AdoptionStep(
                     "Add " + String.join(", ", lines) + " to " + zooCfg.getFileName() + "." + why,
                     append(lines, zooCfg)));
         }
@@ -124,7 +124,7 @@ final class MigrationSteps {
         if (!options.isEmpty()
                 && adoption.script() != null
                 && !adoption.installation().isContainer()) {
-            steps.add(new Step(
+            steps.add(new AdoptionStep(
                     "Add " + options + " to the JVM options in java.env." + (lines.isEmpty() ? why : ""),
                     append(
                             List.of("SERVER_JVMFLAGS=\"$SERVER_JVMFLAGS " + options + "\""),
@@ -149,13 +149,13 @@ final class MigrationSteps {
     }
 
     /** With TLS or SASL between servers, the command needs this server's configuration and security options. */
-    Step verify(String what, String options) {
+    AdoptionStep verify(String what, String options) {
         if (!commands.verifiesAsServer()) {
-            return new Step(what + ".", commands.verify(options));
+            return new AdoptionStep(what + ".", commands.verify(options));
         }
         String flags =
                 adoption.flags().stream().filter(SECURITY_OPTION.asPredicate()).collect(Collectors.joining(" "));
-        return new Step(
+        return new AdoptionStep(
                 what + ". Run this where the server's keys and passwords are readable"
                         + (flags.contains("=***") ? ", replacing *** with the real values." : "."),
                 (flags.isEmpty() ? "" : "JVMFLAGS=" + ShellWords.quoted(flags) + " ") + commands.verify(options));
@@ -187,21 +187,21 @@ final class MigrationSteps {
         return running == null ? null : "kill " + running.pid();
     }
 
-    private Step startZooKeeper() {
+    private AdoptionStep startZooKeeper() {
         String service = adoption.around().service();
         Path script = zooKeeperScript();
         String command = null;
         if (adoption.installation().isContainer()) {
             command = "docker start CONTAINER";
         } else if (changesUnit()) {
-            return new Step(
+            return new AdoptionStep(
                     "Restore the original script path in " + adoption.around().unit() + ".", restart(service));
         } else if (service != null) {
             command = "systemctl enable --now " + service;
         } else if (script != null) {
             command = scriptCommand(script, "start");
         }
-        return new Step("Start ZooKeeper on the same files, as before.", command);
+        return new AdoptionStep("Start ZooKeeper on the same files, as before.", command);
     }
 
     /** Returns whether the existing unit can be kept by replacing ZooKeeper's script with Matriarch's. */
@@ -213,18 +213,18 @@ final class MigrationSteps {
         return "systemctl daemon-reload && systemctl start " + service;
     }
 
-    private Step startMatriarch() {
+    private AdoptionStep startMatriarch() {
         Path script = adoption.script();
         List<String> options = defaultsWith(false);
         if (adoption.installation().isContainer()) {
-            return new Step(
+            return new AdoptionStep(
                     "Start the Matriarch image with the same environment variables, volumes and ports"
                             + (options.isEmpty()
                                     ? "."
                                     : ". Add " + String.join(" ", options) + " to the variable JVMFLAGS."),
                     null);
         } else if (changesUnit()) {
-            return new Step(
+            return new AdoptionStep(
                     "In " + adoption.around().unit() + ", replace "
                             + adoption.around().scriptInUnit() + " with "
                             + ShellWords.line(adoption.around().unitSettings().replacement(script, zooCfg))
@@ -236,7 +236,7 @@ final class MigrationSteps {
         String command = (script == null ? start.withMoreFlags(options) : start).shown();
         boolean hasSecrets = command.contains("=***");
         String user = adoption.user();
-        return new Step(
+        return new AdoptionStep(
                 "Start Matriarch on the same files" + (user.isEmpty() ? "" : ", as user " + user)
                         + (hasSecrets ? ", replacing *** with the real values" : "") + ".",
                 command);
@@ -249,7 +249,7 @@ final class MigrationSteps {
                 + ShellWords.line(StartCommand.scriptWords(script, zooCfg, verb));
     }
 
-    private Step stopMatriarch() {
+    private AdoptionStep stopMatriarch() {
         Path script = adoption.script();
         String command = null;
         if (adoption.installation().isContainer()) {
@@ -259,7 +259,7 @@ final class MigrationSteps {
         } else if (script != null) {
             command = scriptCommand(script, "stop");
         }
-        return new Step(
+        return new AdoptionStep(
                 "Stop Matriarch" + (command == null ? " with SIGTERM" : "")
                         + ", and wait until its process has exited.",
                 command);

@@ -18,7 +18,8 @@ final class ObserverSteps {
             + "zookeeper\\.(log\\.|root\\.logger|metricsProvider\\.|console\\.|matriarch\\.leader\\.)).*");
 
     private static final String PID_FILE = "ZOOPIDFILE";
-    private static final Step MOVE_BACK = new Step("Give those clients their former connect string.", null);
+    private static final AdoptionStep MOVE_BACK =
+            new AdoptionStep("Give those clients their former connect string.", null);
 
     private final Adoption adoption;
     private final ServerConfig config;
@@ -35,41 +36,41 @@ final class ObserverSteps {
         this.zooCfg = directory.resolve("zoo.cfg");
     }
 
-    Stage stage() {
+    AdoptionStage stage() {
         if (adoption.installation().isContainer()) {
             return inContainer();
         }
-        List<Step> steps = new ArrayList<>();
+        List<AdoptionStep> steps = new ArrayList<>();
         String endpoints = "the client port in " + zooCfg;
         String user = adoption.user().isEmpty() ? "" : ", as user " + adoption.user();
         if (!ObserverLayout.exists(config)) {
             ObserverLayout layout =
                     new ObserverLayout(config, adoption.check().config().lines());
-            steps.add(new Step(
+            steps.add(new AdoptionStep(
                     "Configure observer " + id + " on this host" + user + ". The ZooKeeper servers need no change.",
                     create(layout)));
             endpoints = layout.endpoints();
         }
         String start = start().shown();
-        steps.add(new Step(
+        steps.add(new AdoptionStep(
                 "Start the observer" + user + (start.contains("=***") ? ", replacing *** with the real values." : "."),
                 start));
-        steps.add(new Step("Point the chosen clients at " + endpoints + ".", null));
+        steps.add(new AdoptionStep("Point the chosen clients at " + endpoints + ".", null));
         String stop = stop();
-        return new Stage(
-                Stage.Kind.SERVE_READS,
+        return new AdoptionStage(
+                AdoptionStage.Kind.SERVE_READS,
                 steps,
                 List.of(
                         MOVE_BACK,
-                        new Step("Stop the observer" + (stop == null ? " with SIGTERM." : "."), stop),
-                        new Step("Delete its files.", "rm -r " + ShellWords.quoted(directory))));
+                        new AdoptionStep("Stop the observer" + (stop == null ? " with SIGTERM." : "."), stop),
+                        new AdoptionStep("Delete its files.", "rm -r " + ShellWords.quoted(directory))));
     }
 
-    private Stage inContainer() {
-        return new Stage(
-                Stage.Kind.SERVE_READS,
+    private AdoptionStage inContainer() {
+        return new AdoptionStage(
+                AdoptionStage.Kind.SERVE_READS,
                 List.of(
-                        new Step(
+                        new AdoptionStep(
                                 "Start the Matriarch image with empty volumes and this server's variables, but with ZOO_MY_ID="
                                         + id
                                         + " and without reconfigEnabled. In its ZOO_SERVERS, name each server's real host,"
@@ -77,8 +78,8 @@ final class ObserverSteps {
                                         + "=0.0.0.0:2888:3888:observer;2181. The ZooKeeper servers"
                                         + " need no change.",
                                 null),
-                        new Step("Point the chosen clients at that container.", null)),
-                List.of(MOVE_BACK, new Step("Remove the observer's container and volumes.", null)));
+                        new AdoptionStep("Point the chosen clients at that container.", null)),
+                List.of(MOVE_BACK, new AdoptionStep("Remove the observer's container and volumes.", null)));
     }
 
     /** The directory is private, because the file can contain passwords. The command fails if the directory exists. */

@@ -25,34 +25,34 @@ final class StandsSetting {
                         .noneMatch(line -> line.key().equals(KEY));
     }
 
-    List<Step> add() {
+    List<AdoptionStep> add() {
         String why = ", so that this server does not stay the leader.";
         if (isSet) {
             return List.of();
         }
         return List.of(
                 isContainer
-                        ? new Step("Add " + LINE + " to the variable ZOO_CFG_EXTRA" + why, null)
-                        : new Step(
+                        ? new AdoptionStep("Add " + LINE + " to the variable ZOO_CFG_EXTRA" + why, null)
+                        : new AdoptionStep(
                                 "Add a setting that ZooKeeper ignores" + why,
                                 MigrationSteps.append(List.of(LINE), zooCfg)));
     }
 
-    Step remove() {
+    AdoptionStep remove() {
         return remove("Allow this server to lead");
     }
 
     /** The stopped ZooKeeper container has its own variables. */
-    List<Step> removeAfterRollback() {
+    List<AdoptionStep> removeAfterRollback() {
         return isContainer ? List.of() : List.of(remove("Clean up"));
     }
 
-    private Step remove(String purpose) {
+    private AdoptionStep remove(String purpose) {
         if (isContainer || isOption) {
-            return new Step(
+            return new AdoptionStep(
                     purpose + ": remove " + LINE + " from " + (isOption ? "the JVM options." : "ZOO_CFG_EXTRA."), null);
         }
-        return new Step(
+        return new AdoptionStep(
                 purpose + ": remove the setting.",
                 "sed -i " + ShellWords.line(List.of("/^\\s*" + KEY + "/d", target())));
     }

@@ -8,7 +8,7 @@ import java.util.List;
  * @param steps the instructions that lead to this stage; empty if this server has reached it
  * @param back the instructions that undo them
  */
-record Stage(Kind kind, List<Step> steps, List<Step> back) {
+record AdoptionStage(Kind kind, List<AdoptionStep> steps, List<AdoptionStep> back) {
 
     /** The stages, in their order. */
     enum Kind {

@@ -8,4 +8,4 @@ import org.jspecify.annotations.Nullable;
  * @param what the instruction, as a sentence
  * @param command a shell command; null if the step is manual
  */
-record Step(String what, @Nullable String command) {}
+record AdoptionStep(String what, @Nullable String command) {}
