@@ -62,7 +62,16 @@ final class ProductProcesses implements AutoCloseable {
     }
 
     void start(String name, ProcessCommand daemon) {
-        running.put(name, daemon.outputTo(directory.resolve(name + ".log")).start());
+        running.put(name, daemon.appendOutputTo(log(name)).start());
+    }
+
+    /** Sends SIGTERM, and waits for the exit. */
+    void stop(String name) {
+        running.remove(name).terminate().awaitExit(TIMEOUT);
+    }
+
+    Path log(String name) {
+        return directory.resolve(name + ".log");
     }
 
     void kill(String name) {

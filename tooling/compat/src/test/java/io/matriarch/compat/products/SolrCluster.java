@@ -10,20 +10,25 @@ import java.io.IOException;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /** Two SolrCloud nodes, each with a replica of the only shard. */
-final class SolrCluster implements Product {
+final class SolrCluster implements MovableProduct {
     private static final String NODE_CONFIG = """
             <solr>
               <solrcloud>
                 <str name="host">127.0.0.1</str>
                 <int name="hostPort">${hostPort}</int>
                 <str name="hostContext">solr</str>
-                <int name="zkClientTimeout">15000</int>
+                <int name="zkClientTimeout">${zkClientTimeout:15000}</int>
               </solrcloud>
             </solr>
             """;
@@ -46,7 +51,7 @@ final class SolrCluster implements Product {
             </schema>
             """;
 
-    private final Map<String, JsonEndpoint> nodes = new TreeMap<>();
+    private final NavigableMap<String, JsonEndpoint> nodes = new TreeMap<>();
     private final ProductProcesses processes;
     private final String connectString;
 
@@ -59,21 +64,8 @@ final class SolrCluster implements Product {
     public void start() throws Exception {
         for (int i = 1; i <= 2; i++) {
             int port = FreePorts.next();
-            String home = processes
-                    .write("solr" + i + "/solr.xml", NODE_CONFIG)
-                    .getParent()
-                    .toString();
-            String name = "solr-" + port;
-            nodes.put(name, new JsonEndpoint(port));
-            processes.start(
-                    name,
-                    processes
-                            .java(
-                                    SolrNode.class.getName(),
-                                    "-DzkHost=" + connectString,
-                                    "-Dsolr.install.dir=" + home,
-                                    "-Dlog4j2.level=INFO")
-                            .arguments(home, String.valueOf(port)));
+            nodes.put("solr-" + port, new JsonEndpoint(port));
+            startNode("solr-" + port, connectString);
         }
         for (JsonEndpoint node : nodes.values()) {
             processes
@@ -84,6 +76,81 @@ final class SolrCluster implements Product {
         anyNode()
                 .get("/solr/admin/collections?action=CREATE&name=records&collection.configName=records"
                         + "&numShards=1&replicationFactor=2&waitForFinalState=true");
+    }
+
+    private void startNode(String name, String servers) throws IOException {
+        String home =
+                processes.write(name + "/solr.xml", NODE_CONFIG).getParent().toString();
+        processes.start(
+                name,
+                processes
+                        .java(
+                                SolrNode.class.getName(),
+                                "-DzkHost=" + servers,
+                                "-Dsolr.install.dir=" + home,
+                                "-Dlog4j2.level=INFO")
+                        .arguments(home, String.valueOf(nodes.get(name).port())));
+    }
+
+    @Override
+    public String registry() {
+        return "/live_nodes";
+    }
+
+    @Override
+    public void moveLastNode(String servers) throws IOException {
+        processes.stop(nodes.lastKey());
+        startNode(nodes.lastKey(), servers);
+        awaitHealthy();
+        // A restarted node is healthy before its replica has started to recover.
+        processes.await("two active replicas").until(() -> status(anyNode())
+                .at("/collections/records/shards/shard1/replicas")
+                .findValuesAsText("state")
+                .equals(List.of("active", "active")));
+    }
+
+    @Override
+    public Load startLoad() {
+        return new UpdateLoad();
+    }
+
+    private final class UpdateLoad implements Load {
+        private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
+        private final List<String> acknowledged = new CopyOnWriteArrayList<>();
+        private int sent;
+
+        @SuppressWarnings("FutureReturnValueIgnored") // the test waits for acknowledged records
+        UpdateLoad() {
+            thread.scheduleWithFixedDelay(this::send, 0, 200, TimeUnit.MILLISECONDS);
+        }
+
+        private void send() {
+            String id = "load-" + sent++;
+            try {
+                anyNode().post("/solr/records/update", "application/json", documents("load", List.of(id)));
+                acknowledged.add(id);
+            } catch (IOException rejected) {
+                // Solr rejects updates while it is disconnected from the ensemble.
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        }
+
+        @Override
+        public List<String> acknowledged() {
+            return List.copyOf(acknowledged);
+        }
+
+        @Override
+        public List<String> stored() throws Exception {
+            anyNode().get("/solr/records/update?commit=true");
+            return read("load");
+        }
+
+        @Override
+        public void close() {
+            thread.shutdownNow();
+        }
     }
 
     @Override
@@ -98,9 +165,8 @@ final class SolrCluster implements Product {
         return Optional.empty();
     }
 
-    @Override
-    public void write(String batch, List<String> records) throws Exception {
-        // A node is healthy once it has reconnected to the ensemble.
+    /** A node is healthy once it has reconnected to the ensemble. */
+    private void awaitHealthy() {
         for (JsonEndpoint node : nodes.values()) {
             processes
                     .await("a healthy node")
@@ -110,9 +176,18 @@ final class SolrCluster implements Product {
                                     .asText(),
                             "OK"::equals);
         }
-        byte[] documents = JsonEndpoint.JSON.writeValueAsBytes(
+    }
+
+    private static byte[] documents(String batch, List<String> records) throws IOException {
+        return JsonEndpoint.JSON.writeValueAsBytes(
                 records.stream().map(id -> Map.of("id", id, "batch", batch)).toList());
-        JsonNode response = anyNode().post("/solr/records/update?commit=true", "application/json", documents);
+    }
+
+    @Override
+    public void write(String batch, List<String> records) throws Exception {
+        awaitHealthy();
+        JsonNode response =
+                anyNode().post("/solr/records/update?commit=true", "application/json", documents(batch, records));
         assertThat(response.at("/responseHeader/rf").asInt())
                 .as("replicas in %s", response)
                 .isEqualTo(nodes.size());
@@ -121,7 +196,7 @@ final class SolrCluster implements Product {
     @Override
     public List<String> read(String batch) throws Exception {
         return anyNode()
-                .get("/solr/records/select?rows=1000&q=batch:" + batch)
+                .get("/solr/records/select?rows=100000&q=batch:" + batch)
                 .at("/response/docs")
                 .findValuesAsText("id");
     }

@@ -9,5 +9,15 @@ final class SolrNode {
         Object node = runner.getConstructor(String.class, String.class, int.class)
                 .newInstance(arguments[0], "/solr", Integer.parseInt(arguments[1]));
         runner.getMethod("start").invoke(node);
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(node)));
+    }
+
+    /** Closes the node's session on SIGTERM, as {@code bin/solr stop} does. */
+    private static void stop(Object node) {
+        try {
+            node.getClass().getMethod("stop").invoke(node);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("cannot stop Solr", e);
+        }
     }
 }
