@@ -163,6 +163,7 @@ upgrades() {
 bench_matrix() {
     need_languages
     ready anyway
+    build dist
     maven verify cli,tooling/bench -Pmatrix -Dtest=none
 }
 
@@ -194,6 +195,14 @@ soak() {
 soak_examples() {
     need_languages
     soak "$@" --examples python,go,node --processes 6
+}
+
+# endurance [OPTION...]: a year's events on the tarball.
+endurance() {
+    need setsid=util-linux
+    ready
+    build dist,tooling/bench
+    conclusive bin/matriarch soak endurance --package dist/target/matriarch-*.tar.gz --output "$CHECK_OUTPUT" --data-dir "$work" "$@"
 }
 
 # overload SERVERS SEED COUNT: ZooKeeper runs only the seeds in which Matriarch limited a client. The final report judges all results.

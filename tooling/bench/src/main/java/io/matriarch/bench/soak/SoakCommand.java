@@ -1,5 +1,6 @@
 package io.matriarch.bench.soak;
 
+import io.matriarch.bench.soak.endurance.EnduranceCommand;
 import io.matriarch.bench.soak.recipes.RecipesCommand;
 import io.matriarch.cli.option.ArgumentEncoding;
 import io.matriarch.cli.option.ParserSettings;
@@ -31,7 +32,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "soak",
         mixinStandardHelpOptions = true,
-        subcommands = RecipesCommand.class,
+        subcommands = {EnduranceCommand.class, RecipesCommand.class},
         description = "Randomly kills, pauses and partitions servers and candidates, and checks for two leaders.",
         footer = {
             "",

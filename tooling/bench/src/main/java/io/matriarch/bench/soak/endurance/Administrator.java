@@ -1,0 +1,102 @@
+package io.matriarch.bench.soak.endurance;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.URI;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import javax.net.ssl.SSLSocket;
+
+/** Queries and instructs the servers as the administrator. Uses TLS 1.2, whose cheap resumption suits polling. */
+final class Administrator {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final int SESSION_MILLIS = 30_000;
+
+    /**
+     * A server's response to {@code peer}.
+     *
+     * @param certificate the fingerprint of the certificate on its client port
+     */
+    record Status(
+            boolean isServing,
+            int leader,
+            long round,
+            long epoch,
+            long lastCommitted,
+            int sessions,
+            String certificate) {}
+
+    private final Deployment deployment;
+    private TlsClient tls;
+
+    Administrator(Deployment deployment) throws IOException {
+        this.deployment = deployment;
+        tls = new TlsClient(deployment.adminCredentials(), TlsClient.TLS_1_2);
+    }
+
+    void reloadCertificate() throws IOException {
+        tls = new TlsClient(deployment.adminCredentials(), TlsClient.TLS_1_2);
+    }
+
+    Status status(int server) throws IOException {
+        JsonNode peer = JSON.readTree(word(server, "peer"));
+        return new Status(
+                peer.path("isServing").asBoolean(),
+                peer.path("leader").asInt(),
+                peer.path("round").asLong(),
+                peer.path("currentEpoch").asLong(),
+                Long.decode(peer.path("lastCommitted").asText("0")),
+                peer.path("sessions").asInt(),
+                peer.at("/certificates/client/own").asText());
+    }
+
+    /** Waits until these servers are serving in one epoch, under a leader among them. Returns the leader's status. */
+    Status awaitLeader(List<Integer> servers) {
+        Map<Integer, Status> states = new HashMap<>();
+        Checks.await("servers " + servers + " have a leader", () -> {
+            for (int server : servers) {
+                states.put(server, status(server));
+            }
+            Status leader = states.get(leaderIn(states));
+            return leader != null
+                    && states.values().stream()
+                            .allMatch(one -> one.isServing && one.leader == leader.leader && one.epoch == leader.epoch);
+        });
+        return Objects.requireNonNull(states.get(leaderIn(states)));
+    }
+
+    Status awaitLeader() {
+        return awaitLeader(Deployment.SERVERS);
+    }
+
+    String word(int server, String word) throws IOException {
+        try (SSLSocket socket = tls.connect(InetAddress.getLoopbackAddress(), deployment.clientAddress(server))) {
+            socket.getOutputStream().write((word + "\n").getBytes(UTF_8));
+            return new String(socket.getInputStream().readAllBytes(), UTF_8);
+        }
+    }
+
+    RawSession openSession(int server) throws IOException {
+        return RawSession.open(
+                tls.connect(InetAddress.getLoopbackAddress(), deployment.clientAddress(server)), SESSION_MILLIS);
+    }
+
+    /** Returns the name and labels of each series on a metrics page. */
+    List<String> series(URI page) throws IOException {
+        return tls.get(page)
+                .lines()
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .map(line -> line.substring(0, line.lastIndexOf(' ')))
+                .toList();
+    }
+
+    private static int leaderIn(Map<Integer, Status> states) {
+        return states.values().iterator().next().leader;
+    }
+}

@@ -1,0 +1,103 @@
+package io.matriarch.bench.soak.endurance;
+
+import io.matriarch.harness.ensemble.ProcessSignal;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicReference;
+
+/** Changes the leader by transfers and by real elections, and verifies that each change starts a new epoch under another server. */
+final class LeaderChanges {
+    static final int KILLED_SERVER = 3;
+
+    /** A kill, a freeze, and transfers to each server. */
+    static final int MIN_PER_CYCLE = 6;
+
+    /** One in so many leader changes is an election after a freeze. The others take a small fraction of its time. */
+    private static final int FREEZE_INTERVAL = 25;
+
+    private final Deployment deployment;
+    private final Administrator administrator;
+    private final Events events;
+    private final SplittableRandom random;
+
+    LeaderChanges(Deployment deployment, Administrator administrator, Events events, long seed) {
+        this.deployment = deployment;
+        this.administrator = administrator;
+        this.events = events;
+        random = new SplittableRandom(seed);
+    }
+
+    /** Performs the change with this index in its cycle. The kill comes first, so that its server has the cycle to catch up. */
+    void perform(int index) throws IOException {
+        if (index == 0) {
+            killLeader();
+        } else if (index % FREEZE_INTERVAL == MIN_PER_CYCLE / 2) {
+            freezeLeader();
+        } else {
+            Administrator.Status before = administrator.awaitLeader();
+            List<Integer> followers = allBut(before.leader());
+            transfer(before, followers.get(random.nextInt(followers.size())));
+        }
+    }
+
+    /** Does nothing if the target leads already. */
+    void transferTo(int target) {
+        Administrator.Status before = administrator.awaitLeader();
+        if (before.leader() != target) {
+            transfer(before, target);
+        }
+    }
+
+    private void transfer(Administrator.Status before, int target) {
+        AtomicReference<Administrator.Status> current = new AtomicReference<>(before);
+        // A leader refuses while the target is catching up.
+        Checks.await("server " + target + " has become the leader", () -> {
+            int leader = Objects.requireNonNull(current.get()).leader();
+            String response = administrator.word(leader, "lead " + target);
+            Administrator.Status after = administrator.awaitLeader();
+            current.set(after);
+            if (after.leader() != target) {
+                throw new IOException(response);
+            }
+            count(Events.Kind.TRANSFERS, before, after);
+            return true;
+        });
+    }
+
+    private void killLeader() throws IOException {
+        transferTo(KILLED_SERVER);
+        Administrator.Status before = administrator.awaitLeader();
+        deployment.kill(KILLED_SERVER);
+        count(Events.Kind.ELECTIONS_AFTER_KILL, before, administrator.awaitLeader(allBut(KILLED_SERVER)));
+        deployment.start(KILLED_SERVER);
+        administrator.awaitLeader();
+        events.count(Events.Kind.SERVER_RESTARTS);
+    }
+
+    /** The old leader survives this election, and has to step down and rejoin. */
+    private void freezeLeader() throws IOException {
+        Administrator.Status before = administrator.awaitLeader();
+        long pid = deployment.serverPid(before.leader());
+        ProcessSignal.STOP.sendTo(pid);
+        try {
+            count(Events.Kind.ELECTIONS_AFTER_FREEZE, before, administrator.awaitLeader(allBut(before.leader())));
+        } finally {
+            ProcessSignal.CONT.sendTo(pid);
+        }
+    }
+
+    private void count(Events.Kind kind, Administrator.Status before, Administrator.Status after) {
+        Checks.require(
+                after.leader() != before.leader() && after.epoch() > before.epoch(),
+                "no new leader from %s to %s",
+                before,
+                after);
+        events.count(kind);
+    }
+
+    private static List<Integer> allBut(int server) {
+        return Deployment.SERVERS.stream().filter(other -> other != server).toList();
+    }
+}

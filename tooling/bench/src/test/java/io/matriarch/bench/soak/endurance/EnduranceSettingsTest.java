@@ -1,0 +1,26 @@
+package io.matriarch.bench.soak.endurance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class EnduranceSettingsTest {
+    @Test
+    void theDefaults_areAYear() {
+        Set<Phase> phases = EnumSet.allOf(Phase.class);
+        EnduranceSettings year =
+                new EnduranceSettings(Path.of(""), Path.of(""), 0, 1, EnduranceSettings.DEFAULT_CYCLES, phases, false);
+        long sessions = 0;
+        long leaderChanges = 0;
+        for (Phase phase : phases) {
+            long cycles = (long) year.warmUpCycles(phase) + year.measuredCycles(phase);
+            sessions += cycles * year.sessions(phase);
+            leaderChanges += cycles * year.leaderChanges(phase);
+        }
+        assertThat(sessions).isGreaterThanOrEqualTo(1_000_000);
+        assertThat(leaderChanges).isGreaterThanOrEqualTo(2_000);
+    }
+}
