@@ -4,7 +4,9 @@ import io.matriarch.harness.process.ProcessCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -19,6 +21,11 @@ final class ProcessMeter {
 
     /** The serial collector removes all dead objects only in every fourth full collection. */
     private static final int SERIAL_COLLECTIONS = 4;
+
+    private static final String HANDSHAKE_THREAD = "matriarch-tls-N";
+    private static final long HANDSHAKE_POOL_SIZE = 4;
+    private static final Pattern SERVER_DATA_FILE =
+            Pattern.compile(".*/ensemble/local/.*/version-2/(log|snapshot)\\.\\p{XDigit}+");
 
     private ProcessMeter() {}
 
@@ -42,10 +49,10 @@ final class ProcessMeter {
         measures.put(Measure.LIVE_HEAP, liveHeap(output));
         measures.put(Measure.RESIDENT_MEMORY, residentOutsideHeap(process, output));
         measures.put(
-                Measure.THREADS, countByName(process.resolve("task"), task -> Files.readString(task.resolve("comm"))
-                        .strip()));
-        measures.put(Measure.DESCRIPTORS, countByName(process.resolve("fd"), link -> Files.readSymbolicLink(link)
-                .toString()));
+                Measure.THREADS, threads(names(process.resolve("task"), task -> Files.readString(task.resolve("comm"))
+                        .strip())));
+        measures.put(Measure.DESCRIPTORS, descriptors(names(process.resolve("fd"), link -> Files.readSymbolicLink(link)
+                .toString())));
         return measures;
     }
 
@@ -86,16 +93,39 @@ final class ProcessMeter {
         return bytes;
     }
 
+    /** Servers refresh their TLS sessions with each other at times, so the pool for that counts only beyond its size. */
+    static Map<String, Long> threads(List<String> names) {
+        Map<String, Long> counts = count(names);
+        counts.computeIfPresent(HANDSHAKE_THREAD, (name, count) -> Math.max(0, count - HANDSHAKE_POOL_SIZE));
+        return counts;
+    }
+
+    /**
+     * A server keeps its last snapshot and each later log open (DISK-15), so the first descriptor of such a file does not count. A leaked
+     * one counts as soon as the purge has deleted its file.
+     */
+    static Map<String, Long> descriptors(List<String> targets) {
+        List<String> counted = new ArrayList<>(targets);
+        targets.stream().filter(SERVER_DATA_FILE.asMatchPredicate()).distinct().forEach(counted::remove);
+        return count(counted);
+    }
+
+    private static Map<String, Long> count(List<String> names) {
+        Map<String, Long> counts = new TreeMap<>();
+        names.forEach(name -> counts.merge(name.replaceAll("\\d+", "N"), 1L, Long::sum));
+        return counts;
+    }
+
     private interface Naming {
         String nameOf(Path entry) throws IOException;
     }
 
-    private static Map<String, Long> countByName(Path directory, Naming naming) throws IOException {
-        Map<String, Long> counts = new TreeMap<>();
+    private static List<String> names(Path directory, Naming naming) throws IOException {
+        List<String> names = new ArrayList<>();
         try (Stream<Path> entries = Files.list(directory)) {
             for (Path entry : entries.toList()) {
                 try {
-                    counts.merge(naming.nameOf(entry).replaceAll("\\d+", "N"), 1L, Long::sum);
+                    names.add(naming.nameOf(entry));
                 } catch (IOException e) {
                     if (Files.exists(entry)) {
                         throw e;
@@ -103,6 +133,6 @@ final class ProcessMeter {
                 }
             }
         }
-        return counts;
+        return names;
     }
 }
