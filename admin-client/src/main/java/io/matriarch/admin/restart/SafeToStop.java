@@ -57,12 +57,10 @@ public record SafeToStop(boolean isSafe, String reason) {
                     true, server.name() + " does not respond, and the other servers have a quorum" + " without it");
         }
         String rest = left.size() + " of " + ensemble.voterCount() + " voters remain";
-        return new SafeToStop(
-                true,
-                server.equals(leader)
-                        ? server.name() + " is the leader: transfer leadership first, or clients will wait for an"
-                                + " election; " + rest
-                        : rest);
+        String advice = server.standing() == null
+                ? ": clients may wait for an election; "
+                : ": transfer leadership first, or clients will wait for an election; ";
+        return new SafeToStop(true, server.equals(leader) ? server.name() + " is the leader" + advice + rest : rest);
     }
 
     private static String missing(EnsembleReport ensemble, ServerReport server) {

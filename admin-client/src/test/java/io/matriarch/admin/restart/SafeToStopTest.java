@@ -10,6 +10,7 @@ import static io.matriarch.admin.discovery.Reports.synchronizing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.admin.discovery.EnsembleReport;
+import io.matriarch.admin.discovery.Reports;
 import io.matriarch.admin.discovery.ServerReport;
 import io.matriarch.server.metrics.OverloadCount;
 import io.matriarch.wire.election.PeerState;
@@ -34,6 +35,12 @@ class SafeToStopTest {
                         true,
                         "server 3 is the leader: transfer leadership first, or clients will wait for an"
                                 + " election; 2 of 3 voters remain"));
+
+        ServerReport zooKeeper = Reports.apache(3, PeerState.LEADING, "3.9.5", ZXID);
+        assertThat(judge(ensemble(following(1, ZXID), following(2, ZXID), zooKeeper), 3)
+                        .toString())
+                .contains("election")
+                .doesNotContain("transfer");
     }
 
     @Test

@@ -76,6 +76,7 @@ final class MigrationStages {
         StandsSetting setting = new StandsSetting(adoption, config);
         List<AdoptionStep> steps = new ArrayList<>();
         if (!adoption.isMoved()) {
+            steps.add(new AdoptionStep("Back up this server's version-2 directories.", null));
             steps.addAll(setting.add());
             steps.addAll(server.replacement());
             steps.add(server.awaitRejoin(""));

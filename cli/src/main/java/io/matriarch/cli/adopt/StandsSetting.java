@@ -26,7 +26,8 @@ final class StandsSetting {
     }
 
     List<AdoptionStep> add() {
-        String why = ", so that this server does not stay the leader.";
+        String why =
+                ", so that this server does not stay the leader. Skip this if another server already runs Matriarch.";
         if (isSet) {
             return List.of();
         }

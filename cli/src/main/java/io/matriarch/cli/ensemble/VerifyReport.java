@@ -48,6 +48,9 @@ final class VerifyReport implements VerifyListener {
 
     private Phase phase = Phase.STARTING;
 
+    /** Whether any comparison has skipped data that this client may not read. */
+    private volatile boolean isHiddenByAcls;
+
     private enum Phase {
         STARTING,
         /** An event has occurred during a timed run. Lines are printed at once, because the verdict may be days away. */
@@ -181,6 +184,7 @@ final class VerifyReport implements VerifyListener {
 
     @Override
     public void server(Address server, ServerComparison comparison, Collection<Difference> differences, String zxid) {
+        isHiddenByAcls = isHiddenByAcls || comparison.unreadableCount() > 0;
         String unreadable = comparison.unreadableCount() == 0
                 ? ""
                 : "; %,d only partly, because of their ACLs (see --auth)".formatted(comparison.unreadableCount());
@@ -253,14 +257,18 @@ final class VerifyReport implements VerifyListener {
         }
         String zxid = summary.tree().zxid().toString();
         String digest = Hex.of(summary.tree().digest());
+        String limit = isHiddenByAcls && Boolean.TRUE.equals(isEqual)
+                ? ", but only where ACLs let this client read (see --auth),"
+                : "";
         printNow(
                 "%s at zxid %s, %,d znodes, digest %s"
-                        .formatted(word, zxid, summary.tree().znodes(), digest),
+                        .formatted(word + limit, zxid, summary.tree().znodes(), digest),
                 fields(
                         "kind", "result",
                         "equal", isEqual,
                         "zxid", zxid,
                         "znodes", summary.tree().znodes(),
+                        "hiddenByAcls", isHiddenByAcls,
                         "digest", digest));
         finish();
     }

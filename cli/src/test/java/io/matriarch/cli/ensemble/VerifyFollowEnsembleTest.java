@@ -95,6 +95,18 @@ class VerifyFollowEnsembleTest {
         }
     }
 
+    @Test
+    void verdict_saysThatAclsHidZnodes() throws Exception {
+        try (TestEnsemble ensemble = TestEnsemble.start(3)) {
+            ACL writeOnly = new ACL(ZooDefs.Perms.WRITE, ZooDefs.Ids.ANYONE_ID_UNSAFE);
+            create(ensemble.leader(), "/a", "", new ArrayList<>(List.of(writeOnly)));
+            try (BackgroundVerify run = new BackgroundVerify("--servers", ensemble.connectString())) {
+                assertThat(run.awaitLine("result", 1).path("hiddenByAcls").asBoolean())
+                        .isTrue();
+            }
+        }
+    }
+
     private BackgroundVerify through(TcpProxy proxy, TestEnsemble ensemble) throws IOException {
         Path config = Files.writeString(
                 directory.resolve("zoo.cfg"),
