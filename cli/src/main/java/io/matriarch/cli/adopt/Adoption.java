@@ -102,6 +102,10 @@ record Adoption(
                             Status.EXCEEDED,
                             Stream.ofNullable(release.obstacle()).toList()));
         }
+        if (running != null && running.isOurs()) {
+            // That process holds the lock, and no other is about to start.
+            check = check.with(Restriction.DIRECTORY_LOCK, LimitResult.of(Status.PASSED));
+        }
         StoredFiles files = check.config().config().map(StoredFiles::of).orElse(null);
         check = check.withCommands(zooCfg, !installation.isContainer(), connection);
         return new Adoption(
@@ -195,7 +199,7 @@ record Adoption(
         List<String> dropped = options().tuning().stream()
                 .filter(option -> jvm == null || (!jvm.options().contains(option) && !option.contains("$")))
                 .toList();
-        if (!dropped.isEmpty()) {
+        if (!dropped.isEmpty() && !isMoved()) {
             differences.add("the start command does not add these JVM options: " + String.join(" ", dropped)
                     + "; Matriarch needs none of them");
         }

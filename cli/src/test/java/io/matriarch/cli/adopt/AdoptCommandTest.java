@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.backup.archive.ApacheDirectory;
 import io.matriarch.cli.terminal.ShellLines;
+import io.matriarch.server.DirectoryLocks;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -287,13 +288,21 @@ class AdoptCommandTest {
                 .doesNotContain("c2VjcmV0", "-Xmx9g");
 
         Path command = root.resolve("proc/4711/cmdline");
-        Files.writeString(command, Files.readString(command).replace("lib/netty.jar", "/opt/lib/matriarch.jar"));
+        Files.writeString(
+                command,
+                Files.readString(command)
+                        .replace("lib/netty.jar", "/opt/lib/matriarch.jar")
+                        .replace("-Xmx300m", "-Xmx300m\0-XX:+UseSerialGC"));
         out.getBuffer().setLength(0);
-        assertThat(adopt("srv/zk")).isZero();
+        Path data = Files.createDirectories(root.resolve("srv/data"));
+        DirectoryLocks locks = DirectoryLocks.take(data, data);
+        try (locks) {
+            assertThat(adopt("srv/zk")).isZero();
+        }
         assertThat(said())
                 .startsWith("Matriarch is already running on " + root.resolve("srv/zk"))
                 .contains("To roll back")
-                .doesNotContain("Steps:", "Stop ZooKeeper");
+                .doesNotContain("Steps:", "Stop ZooKeeper", "UseSerialGC", "matriarch.lock");
     }
 
     @Test
