@@ -72,6 +72,15 @@ final class WriteCommands {
                                 : client.create(path, bytes, access, mode));
             } catch (KeeperException.BadArgumentsException e) {
                 throw PolicyErrors.explain(e, path, bytes);
+            } catch (KeeperException.NodeExistsException e) {
+                if (!isSequential) {
+                    throw e;
+                }
+                String parent = path.substring(0, Math.max(1, path.lastIndexOf('/')));
+                throw ShellException.failed(
+                        e.code().name(),
+                        "Node already exists: " + path + "; either a child has the next sequence number already, or the"
+                                + " sequence counter of " + parent + " is exhausted. Use another parent");
             } catch (NoNodeException e) {
                 int slash = path.lastIndexOf('/');
                 if (slash <= 0) {
