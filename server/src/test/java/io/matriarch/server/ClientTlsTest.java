@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.matriarch.core.port.TraceEvent;
+import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.ClientTlsSettings;
 import io.matriarch.server.config.KeyStoreFile;
@@ -203,7 +204,8 @@ class ClientTlsTest {
     void onePortTakesBothAndTellsOfClientsInClearText() throws Exception {
         ClientTlsSettings unified =
                 new ClientTlsSettings(null, true, Certificates.forClients(own, trust, true), -1, "CN=alice");
-        start(unified, config -> config.clientAddress("127.0.0.1", 0));
+        // An ephemeral port may have belonged to another test, whose clients still try to reconnect in plaintext.
+        start(unified, config -> config.clientAddress("127.0.0.1", FreePorts.next()));
         int port = server.clientPort();
         assertThat(server.secureClientPort()).isEqualTo(-1);
         assertThat(asked(clear(port))).contains("Mode: standalone");
