@@ -125,7 +125,7 @@ public final class CompanyCertificates {
         return Authority.files(directory.root(), kind, inventory).get(0);
     }
 
-    /** Throws unless the hosts can be deployed. Once the ensemble has served, a fault of the backup or an application is no obstacle. */
+    /** Throws unless the hosts can be deployed. Once the ensemble has served, backups and applications are not checked. */
     public void requireForDeploy() throws IOException {
         require(inventory.founded() ? essential() : all());
     }
