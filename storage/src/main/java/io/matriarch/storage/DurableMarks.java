@@ -163,18 +163,26 @@ final class DurableMarks {
 
     /** Notes that the log is durable up to {@code last}. Does not fsync. */
     void advance(Zxid last) throws IOException {
-        if (file == null) {
-            return;
+        if (!unwritten.isEmpty()) {
+            writePredecessors();
         }
-        for (int i = 0; i < unwritten.size(); i++) {
-            long epoch = unwritten.get(i);
-            file.write(offsetOf(epoch), encode(epoch, Objects.requireNonNull(predecessors.get(epoch))));
-        }
-        unwritten.clear();
-        if (last.counter() > 0 && last.isAfter(highWater)) {
+        if (file != null && last.counter() > 0 && last.isAfter(highWater)) {
             highWater = last;
             file.write(0, encodeFirst());
         }
+    }
+
+    /** Also forgets the epochs whose slots are reused, so that the memory is bounded like the file. */
+    private void writePredecessors() throws IOException {
+        if (file != null) {
+            for (long epoch : unwritten) {
+                file.write(offsetOf(epoch), encode(epoch, Objects.requireNonNull(predecessors.get(epoch))));
+            }
+        }
+        for (long epoch : unwritten) {
+            predecessors.keySet().removeIf(older -> older < epoch && offsetOf(older) == offsetOf(epoch));
+        }
+        unwritten.clear();
     }
 
     /** Follows a change of the {@code currentEpoch} file. Does not fsync. */

@@ -17,6 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The facts in the file {@code durable}, which must never claim more than the log had (DISK-13). */
 class DurableMarksTest {
@@ -70,6 +72,25 @@ class DurableMarksTest {
         assertThat(marks.highWater()).isEqualTo(zxid("1.1"));
         assertThat(marks.predecessorOf(zxid("2.1"))).isNull();
         assertThat(marks.predecessorOf(zxid("4.1"))).isNull();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void onlyTheEpochsThatFitIntoTheFileStayInMemory(boolean isKept) throws IOException {
+        DurableMarks marks = new DurableMarks(files, new DataDirLayout(files, MEMBER), isKept);
+        marks.open(3, zxid("3.1"));
+        for (long epoch = 4; epoch <= 1_000; epoch++) {
+            marks.follows(Zxid.of(epoch, 1), Zxid.of(epoch - 1, 1));
+            if (epoch % 200 == 0) {
+                marks.advance(Zxid.of(epoch, 1));
+            }
+        }
+
+        for (long epoch = 4; epoch <= 1_000; epoch++) {
+            assertThat(marks.predecessorOf(Zxid.of(epoch, 1)))
+                    .as("epoch %d", epoch)
+                    .isEqualTo(epoch > 1_000 - 127 ? Zxid.of(epoch - 1, 1) : null);
+        }
     }
 
     @Test
