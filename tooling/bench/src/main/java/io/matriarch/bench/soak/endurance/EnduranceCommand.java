@@ -57,7 +57,7 @@ public final class EnduranceCommand implements Callable<Integer> {
             names = "--scale",
             paramLabel = "FACTOR",
             description =
-                    "Factor for the sessions and leader changes of each cycle (default 1: a million sessions and 2,000 changes).")
+                    "Factor for the sessions and leader changes of each cycle (default 1: a million sessions and 2,000 elections).")
     private double scale = 1;
 
     @Option(

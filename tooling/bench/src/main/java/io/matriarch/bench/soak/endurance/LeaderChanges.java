@@ -11,11 +11,11 @@ import java.util.concurrent.atomic.AtomicReference;
 final class LeaderChanges {
     static final int KILLED_SERVER = 3;
 
-    /** A kill, a freeze, and transfers to each server. */
+    /** Enough for a kill, freezes and a transfer. */
     static final int MIN_PER_CYCLE = 6;
 
-    /** One in so many leader changes is an election after a freeze. The others take a small fraction of its time. */
-    private static final int FREEZE_INTERVAL = 25;
+    /** One in so many leader changes is a transfer. */
+    private static final int TRANSFER_INTERVAL = 10;
 
     private final Deployment deployment;
     private final Administrator administrator;
@@ -33,13 +33,17 @@ final class LeaderChanges {
     void perform(int index) throws IOException {
         if (index == 0) {
             killLeader();
-        } else if (index % FREEZE_INTERVAL == MIN_PER_CYCLE / 2) {
+        } else if (isElection(index)) {
             freezeLeader();
         } else {
             Administrator.Status before = administrator.awaitLeader();
             List<Integer> followers = allBut(before.leader());
             transfer(before, followers.get(random.nextInt(followers.size())));
         }
+    }
+
+    static boolean isElection(int index) {
+        return index % TRANSFER_INTERVAL != MIN_PER_CYCLE / 2;
     }
 
     /** Does nothing if the target leads already. */

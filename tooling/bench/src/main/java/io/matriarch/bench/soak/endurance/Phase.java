@@ -10,9 +10,9 @@ import java.util.Set;
 @SuppressWarnings("ImmutableEnumChecker") // the set is unmodifiable
 enum Phase {
     /** Every process keeps its role, and the backup and the fleet keep their connections. */
-    STEADY(75_000, 0, Set.of()),
+    STEADY(125_000, 0, Set.of()),
     /** Servers 1 and 2 lead, follow and vote without a restart. Server 3 is killed as the leader in each cycle. */
-    ELECTIONS(51_000, 255, Set.of(LeaderChanges.KILLED_SERVER)),
+    ELECTIONS(14_000, 280, Set.of(LeaderChanges.KILLED_SERVER)),
     /** Each cycle has a rolling restart and a zxid rollover. The backup, the fleet and the servers' files outlive them. */
     RESTARTS(1_000, 0, Set.of(1, 2, 3));
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class EnduranceSettingsTest {
@@ -14,13 +15,16 @@ class EnduranceSettingsTest {
         EnduranceSettings year =
                 new EnduranceSettings(Path.of(""), Path.of(""), 0, 1, EnduranceSettings.DEFAULT_CYCLES, phases, false);
         long sessions = 0;
-        long leaderChanges = 0;
+        long elections = 0;
         for (Phase phase : phases) {
             long cycles = (long) year.warmUpCycles(phase) + year.measuredCycles(phase);
             sessions += cycles * year.sessions(phase);
-            leaderChanges += cycles * year.leaderChanges(phase);
+            elections += cycles
+                    * IntStream.range(0, year.leaderChanges(phase))
+                            .filter(LeaderChanges::isElection)
+                            .count();
         }
         assertThat(sessions).isGreaterThanOrEqualTo(1_000_000);
-        assertThat(leaderChanges).isGreaterThanOrEqualTo(2_000);
+        assertThat(elections).isGreaterThanOrEqualTo(2_000);
     }
 }
