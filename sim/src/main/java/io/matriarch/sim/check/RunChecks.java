@@ -1,6 +1,7 @@
 package io.matriarch.sim.check;
 
 import io.matriarch.core.session.SessionRules;
+import io.matriarch.core.zab.HeartbeatConfig;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -31,15 +32,15 @@ public final class RunChecks {
      * @param epochFiles the epoch files of servers 1, 2, … in order
      * @param quorums the initial voters and quorum rule; the logs of other servers do not count
      * @param sessionRules the session settings of all servers
-     * @param hasHeartbeats whether a leader uses fast heartbeats to detect that it is isolated
+     * @param heartbeat the timeouts with which a leader detects that it is isolated
      */
     public RunChecks(
             List<EpochFiles> epochFiles,
             Quorums quorums,
             SessionRules sessionRules,
             TxnBounds bounds,
-            boolean hasHeartbeats) {
-        this.staleLeaders = new StaleLeaderChecks(hasHeartbeats);
+            HeartbeatConfig heartbeat) {
+        this.staleLeaders = new StaleLeaderChecks(heartbeat);
         this.proposals = new Proposals(bounds);
         this.initial = quorums;
         this.servers = epochFiles.size();

@@ -12,6 +12,7 @@ import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.Znode;
+import io.matriarch.core.zab.leader.LeaderHeartbeats;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Admissions;
 import io.matriarch.wire.Bytes;
@@ -307,6 +308,8 @@ public final class ServerChecks {
             attempt.heard((int) heard.from().value(), heard.notification());
         } else if (event instanceof Event.PacketReceived received) {
             packetReceived(received, localNanos);
+        } else if (event instanceof Event.PacketArriving) {
+            staleLeaders.sawSlowPacket(sid, localNanos);
         } else if (event instanceof Event.Stored stored) {
             wire.stored(stored.ticket());
         } else if (event instanceof Event.LinkDown down) {
@@ -323,6 +326,8 @@ public final class ServerChecks {
         wire.received(received.link(), packet);
         if (packet.type() == PacketType.FOLLOWERINFO) {
             votes.joined((int) LearnerInfo.decode(packet.data()).sid().value());
+        } else if (packet.type() == PacketType.KEEPALIVE && packet.zxid() == LeaderHeartbeats.RECEIVING) {
+            staleLeaders.sawSlowPacket(sid, localNanos);
         }
         if (isServing && packet.type() == PacketType.UPTODATE) {
             // An epoch rollover, without an election.
@@ -367,7 +372,7 @@ public final class ServerChecks {
             local.welcomed(
                     send.link(), response.sessionId(), response.timeoutMillis(), response.readOnly(), localNanos);
         } else if (effect instanceof Effect.SendReply && isClientSpeaking && isLeading) {
-            staleLeaders.answered(sid);
+            staleLeaders.answered(sid, localNanos);
         } else if (effect instanceof Effect.SendNotification send) {
             votes.sent(send.to(), send.notification());
             if (isServing) {

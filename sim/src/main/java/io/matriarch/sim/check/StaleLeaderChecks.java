@@ -2,27 +2,32 @@ package io.matriarch.sim.check;
 
 import static io.matriarch.sim.check.InvariantViolation.require;
 
+import io.matriarch.core.zab.HeartbeatConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Checks that a leader whose followers timed out stops replying before another leader is established. A follower that left for another
- * reason, such as a broken connection or a crash, made no promise to wait, so the check is then skipped.
+ * reason, such as a broken connection or a crash, made no promise to wait, so the check is then skipped. It is also skipped for a moment
+ * after a slow packet (ZAB-R33), because the leader cannot know that a partition has held that packet back.
  */
 final class StaleLeaderChecks {
     private final Map<Integer, Tenure> tenures = new TreeMap<>();
-    private final boolean hasHeartbeats;
+    private final HeartbeatConfig heartbeat;
 
     /** Without fast heartbeats, a leader does not know its followers' timeouts, so the check for stale leaders is disabled. */
-    StaleLeaderChecks(boolean hasHeartbeats) {
-        this.hasHeartbeats = hasHeartbeats;
+    StaleLeaderChecks(HeartbeatConfig heartbeat) {
+        this.heartbeat = heartbeat;
     }
 
     private static final class Tenure {
         private final List<Long> epochs = new ArrayList<>();
         private boolean isAbandoned;
+        private OptionalLong excusedUntilNanos = OptionalLong.empty();
 
         private long epoch() {
             return epochs.get(epochs.size() - 1);
@@ -45,10 +50,22 @@ final class StaleLeaderChecks {
                 .forEach(tenure -> tenure.isAbandoned = true);
     }
 
-    /** Checks a reply that a leader sends from its local tree. */
-    void answered(int sid) {
+    /** Records that a server has read a part of a packet, or a learner's report of one. */
+    void sawSlowPacket(int sid, long localNanos) {
         Tenure own = tenures.get(sid);
-        if (!hasHeartbeats || own == null || own.isAbandoned) {
+        if (own != null) {
+            int millis = heartbeat.minMillis() - heartbeat.minMillis() / 4;
+            own.excusedUntilNanos = OptionalLong.of(localNanos + TimeUnit.MILLISECONDS.toNanos(millis));
+        }
+    }
+
+    /** Checks a reply that a leader sends from its local tree. */
+    void answered(int sid, long localNanos) {
+        Tenure own = tenures.get(sid);
+        if (!heartbeat.isEnabled()
+                || own == null
+                || own.isAbandoned
+                || localNanos - own.excusedUntilNanos.orElse(localNanos) < 0) {
             return;
         }
         tenures.forEach((other, tenure) -> require(

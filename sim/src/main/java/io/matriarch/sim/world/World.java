@@ -110,7 +110,7 @@ public final class World {
                 plan.hasOracle() ? plan.quorums().withOracle(oracle::names) : plan.quorums(),
                 plan.sessionRules(),
                 plan.txnBounds(),
-                plan.heartbeat().isEnabled());
+                plan.heartbeat());
         for (int sid = 1; sid <= plan.servers(); sid++) {
             SimHost host = new SimHost(sid, this, random.fork("server " + sid));
             hosts.add(host);

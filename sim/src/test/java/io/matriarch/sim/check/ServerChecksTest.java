@@ -8,6 +8,7 @@ import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.session.SessionRules;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.TreeListener;
+import io.matriarch.core.zab.HeartbeatConfig;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Zxid;
@@ -28,7 +29,7 @@ class ServerChecksTest {
             Quorums.majorityOf(1),
             SessionRules.DEFAULT,
             new TxnBounds(1000, 1000),
-            true);
+            HeartbeatConfig.DEFAULT);
     private final ServerChecks server = observed.server(1);
     private final DataTree tree = new DataTree();
 

@@ -8,6 +8,7 @@ import io.matriarch.core.port.Event;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.session.SessionRules;
 import io.matriarch.core.tree.DataTree;
+import io.matriarch.core.zab.HeartbeatConfig;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
@@ -28,7 +29,7 @@ class VoteChecksTest {
             Quorums.majorityOf(3),
             SessionRules.DEFAULT,
             new TxnBounds(1000, 1000),
-            true);
+            HeartbeatConfig.DEFAULT);
 
     private void isRepeatedByServer1() {
         observed.server(1).emitted(new Effect.SendNotification(new ServerId(2), FOR_SERVER_3), 0);
