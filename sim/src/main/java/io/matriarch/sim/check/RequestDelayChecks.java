@@ -6,6 +6,7 @@ import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.wire.JuteReader;
+import io.matriarch.wire.client.Reply;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,9 @@ public final class RequestDelayChecks {
     private static final class Connection {
         final int timeoutMillis;
         int unanswered;
+        /** The unanswered pings that arrived before all unanswered requests. Their responses are in order, and so count. */
+        int earlierPings;
+
         boolean isArriving;
         boolean isPaused;
         boolean isBehind;
@@ -53,7 +57,9 @@ public final class RequestDelayChecks {
             update(frame.link(), link -> {
                 link.isArriving = false;
                 // Pings and credentials have negative xids, and their responses can overtake others.
-                link.unanswered += new JuteReader(frame.frame()).readInt() > 0 ? 1 : 0;
+                int xid = new JuteReader(frame.frame()).readInt();
+                link.earlierPings += xid == Reply.XID_PING && link.unanswered == 0 ? 1 : 0;
+                link.unanswered += xid > 0 ? 1 : 0;
             });
         } else if (event instanceof Event.RequestArriving arriving) {
             update(arriving.link(), link -> link.isArriving = true);
@@ -70,6 +76,13 @@ public final class RequestDelayChecks {
             update(send.link(), link -> {
                 link.unanswered--;
                 link.sinceNanos = nowNanos;
+            });
+        } else if (effect instanceof Effect.SendReply send && send.reply().xid() == Reply.XID_PING) {
+            update(send.link(), link -> {
+                if (link.earlierPings > 0) {
+                    link.earlierPings--;
+                    link.sinceNanos = nowNanos;
+                }
             });
         } else if (effect instanceof Effect.SendConnectResponse send) {
             connections.put(send.link(), new Connection(send.response().timeoutMillis()));
