@@ -6,6 +6,7 @@ import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.client.Request;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -32,6 +33,7 @@ public final class BulkWorkload {
     private final int client;
     private final Role role;
     private final RandomSource random;
+    private final List<Request> cleanUp = new ArrayList<>();
     private boolean hasParents;
     private int written;
 
@@ -39,6 +41,8 @@ public final class BulkWorkload {
         this.client = client;
         this.role = role;
         this.random = random;
+        IntStream.range(0, role == Role.WRITER ? KEYS : 0)
+                .forEach(key -> cleanUp.add(new Request.Delete(pathOf(key), -1)));
     }
 
     /** Returns the first requests of a connection. */
@@ -79,11 +83,15 @@ public final class BulkWorkload {
         };
     }
 
-    /** Returns the requests that delete the large znodes. */
+    /** Returns the remaining requests that delete the large znodes. A connection may time out before it has completed them all. */
     List<Request> cleanUp() {
-        return IntStream.range(0, role == Role.WRITER ? KEYS : 0)
-                .<Request>mapToObj(key -> new Request.Delete(pathOf(key), -1))
-                .toList();
+        return List.copyOf(cleanUp);
+    }
+
+    /** Records that the znode of this request is gone. An equal request from before the cleanup does not count. */
+    @SuppressWarnings("ReferenceEquality")
+    void deleted(Request request) {
+        cleanUp.removeIf(remaining -> remaining == request);
     }
 
     private static String pathOf(int key) {

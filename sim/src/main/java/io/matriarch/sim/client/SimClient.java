@@ -552,6 +552,10 @@ public final class SimClient {
                 bulk.created();
             }
             isGlobal |= create.opcode() == OpCode.CREATE && (create.flags() & 1) != 0;
+        } else if (bulk != null
+                && request instanceof Request.Delete
+                && (reply.err() == ErrorCode.OK || reply.err() == ErrorCode.NO_NODE)) {
+            bulk.deleted(request);
         }
     }
 
