@@ -172,12 +172,12 @@ public final class ServerChecks {
         return isDiskNew;
     }
 
-    /** Checks the result of recovery, at startup or on a reload. */
     /** Whether the history on disk is a provisional copy (ZAB-21). */
     public boolean holdsCopy() {
         return holdsCopy;
     }
 
+    /** Checks the result of recovery, at startup or on a reload. */
     public void recovered(ServerLog.Found found, Recovered recovered) {
         if (mayBeDamaged && !recovered.isTrusted()) {
             // The server makes no claim about its log. Once it trusts the log again, the log must contain everything

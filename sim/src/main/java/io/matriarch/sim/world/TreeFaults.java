@@ -60,8 +60,10 @@ final class TreeFaults {
     /** Changes a tree, once per run. */
     void inject() {
         // A voter that has never been synchronized cannot break a tie, and may not vote (ZAB-21).
+        // A provisional copy gives it an epoch, but no vote.
         boolean isFormed = IntStream.rangeClosed(1, world.plan().voters())
-                .allMatch(sid -> world.observed().epochOf(sid) > 0);
+                .allMatch(sid -> world.observed().epochOf(sid) > 0
+                        && !world.hosts().get(sid - 1).serverChecks().holdsCopy());
         if (isBegun || !isFormed) {
             return;
         }
