@@ -103,10 +103,20 @@ final class SolrCluster implements MovableProduct {
         startNode(nodes.lastKey(), servers);
         awaitHealthy();
         // A restarted node is healthy before its replica has started to recover.
-        processes.await("two active replicas").until(() -> status(anyNode())
-                .at("/collections/records/shards/shard1/replicas")
-                .findValuesAsText("state")
-                .equals(List.of("active", "active")));
+        // An update during the recovery can leave the replica active, but without updates until it has recovered again.
+        processes
+                .await("two active replicas that get updates")
+                .until(() -> isReplicating()
+                        && status(anyNode())
+                                .at("/collections/records/shards/shard1/replicas")
+                                .findValuesAsText("state")
+                                .equals(List.of("active", "active")));
+    }
+
+    private boolean isReplicating() throws IOException, InterruptedException {
+        JsonNode response =
+                anyNode().post("/solr/records/update", "application/json", documents("probe", List.of("probe")));
+        return response.at("/responseHeader/rf").asInt() == nodes.size();
     }
 
     @Override
