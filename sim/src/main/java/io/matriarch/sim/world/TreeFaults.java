@@ -125,6 +125,37 @@ final class TreeFaults {
         return leader != null && world.hosts().get(leader - 1).isMatriarch();
     }
 
+    private boolean hasSpread() {
+        return world.hosts().stream()
+                .anyMatch(host -> host != victim
+                        && host.sid() <= world.plan().voters()
+                        && host.serverChecks().digests().hasInheritedChange());
+    }
+
+    /**
+     * Whether only an operator can choose a tree. The victim has passed its tree on as a snapshot and has then found its own files damaged,
+     * and neither tree has a quorum without it.
+     */
+    boolean isTied() {
+        return victim != null
+                && world.hosts().stream().allMatch(SimHost::isUp)
+                && isDamaged(victim)
+                && hasSpread()
+                && !hasQuorum(true)
+                && !hasQuorum(false);
+    }
+
+    private boolean hasQuorum(boolean isChanged) {
+        return world.plan().quorums().isQuorum(sid -> {
+            SimHost host = world.hosts().get(sid - 1);
+            return !isDamaged(host) && DigestChecks.isChanged(host.server().tree()) == isChanged;
+        });
+    }
+
+    private static boolean isDamaged(SimHost host) {
+        return host.isMatriarch() && host.peer().status().integrity().damage() != null;
+    }
+
     /**
      * Checks the outcome once the ensemble is at rest. The changed tree can win only with votes that say nothing about it: those of
      * ZooKeeper servers, and of servers that received it as a snapshot.
@@ -135,11 +166,7 @@ final class TreeFaults {
         if (changed == null || leader == null || !leader.isMatriarch()) {
             return;
         }
-        boolean hasSpread = world.hosts().stream()
-                .anyMatch(host -> host != changed
-                        && host.sid() <= world.plan().voters()
-                        && host.serverChecks().digests().hasInheritedChange());
-        boolean mayWin = hasSpread || !world.plan().apache().isEmpty();
+        boolean mayWin = hasSpread() || !world.plan().apache().isEmpty();
         boolean hasWon = DigestChecks.isChanged(leader.server().tree());
         for (SimHost host : world.hosts()) {
             if (host.isMatriarch() && DigestChecks.isChanged(host.server().tree()) != (hasWon && mayWin)) {

@@ -155,8 +155,13 @@ public final class World {
                 live(faultyMillis * MILLI);
             }
         } catch (InvariantViolation e) {
-            violation = e;
-            trace.note(heap.nowNanos(), "world", "VIOLATION " + e.invariant() + ": " + e.getMessage());
+            if (e.invariant() == Invariant.PROGRESS
+                    && faultInjector.treeFaults().isTied()) {
+                tally.count(CoverageCounters.LIVENESS, "runs ended by a tie between two trees");
+            } else {
+                violation = e;
+                trace.note(heap.nowNanos(), "world", "VIOLATION " + e.invariant() + ": " + e.getMessage());
+            }
         }
         return new WorldResult(
                 violation,
