@@ -19,7 +19,7 @@ public final class MemoryLimits {
     private final MemoryBudget budget;
     private final HeapLedger ledger;
 
-    /** The limit of the smallest follower that the quorum needs. */
+    /** The lowest limit of a follower that the quorum needs, or whose heap is as large as this server's. */
     private long memberLimitBytes = MemoryBudget.NO_LIMIT;
 
     private @Nullable ServerId limitedBy;
@@ -64,7 +64,7 @@ public final class MemoryLimits {
         return ledger.overload();
     }
 
-    /** Applies the limit of a follower that the quorum needs, if it is below this server's. */
+    /** Applies the limit of a follower, if it is below this server's. */
     public void applyQuorum(ServerId follower, long limitBytes) {
         memberLimitBytes = limitBytes;
         limitedBy = follower;
@@ -93,7 +93,7 @@ public final class MemoryLimits {
 
     private String nearLimit(long treeBytes) {
         return usage(treeBytes)
-                + ". At the limit, the leader rejects writes that grow the tree. If a quorum has more room, it continues"
+                + ". At the limit, the leader rejects writes that grow the tree. If a quorum has larger heaps, it continues"
                 + " without the smaller server instead. " + remedy();
     }
 

@@ -8,6 +8,9 @@ import io.matriarch.wire.quorum.TreeLimit;
 
 /** Applies the tree limits that learners report. The limit is what a quorum can hold, and a smaller learner stays out (ZAB-R39). */
 final class MemberTreeLimits {
+    /** Heaps that follow from the memory of equal machines differ by less than one part in this many. */
+    private static final int HEAP_TOLERANCE = 32;
+
     private final ZabContext zab;
     private final LearnerLinks links;
 
@@ -16,7 +19,7 @@ final class MemberTreeLimits {
         this.links = links;
     }
 
-    /** Sets the highest limit for which this leader and its up-to-date followers have a quorum. */
+    /** Sets the highest limit for which this leader and its up-to-date followers have a quorum, including all of its own size. */
     void apply() {
         LearnerLink limiting = null;
         if (!isQuorumFor(MemoryBudget.NO_LIMIT)) {
@@ -29,11 +32,29 @@ final class MemberTreeLimits {
                 }
             }
         }
+        for (ActiveLearner learner : links.active()) {
+            if (isVoterOfOwnSize(learner.link)
+                    && (limiting == null || learner.link.treeLimitBytes < limiting.treeLimitBytes)) {
+                limiting = learner.link;
+            }
+        }
         if (limiting == null) {
             zab.history().memory().applyOwn();
         } else {
             zab.history().memory().applyQuorum(limiting.sid, limiting.treeLimitBytes);
         }
+    }
+
+    /**
+     * Whether a voter's heap is at least as large as this server's. Its clients can lower its limit. Leaving it out would not help, because
+     * they would need the same memory on the other servers.
+     */
+    private boolean isVoterOfOwnSize(LearnerLink link) {
+        long ownBytes = zab.history().memory().budget().usableBytes();
+        return !link.isObserver
+                && zab.verifier().isVoter(link.sid)
+                && link.usableBytes != MemoryBudget.NO_LIMIT
+                && link.usableBytes >= ownBytes - ownBytes / HEAP_TOLERANCE;
     }
 
     private boolean isQuorumFor(long treeBytes) {

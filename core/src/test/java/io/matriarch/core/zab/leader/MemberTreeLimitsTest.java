@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** ZAB-R39: the tree limit is what a quorum can hold, and a smaller member stays out. */
@@ -65,6 +66,25 @@ class MemberTreeLimitsTest {
             long quorumBytes = limits.stream().sorted().toList().get(limits.size() - voters / 2);
             assertThat(server.peer().inspection().memory().treeLimitBytes()).isEqualTo(Math.min(ownBytes, quorumBytes));
         }
+    }
+
+    /** Its clients have lowered its limit. If it had to leave, they would take that memory on the other servers. */
+    @ParameterizedTest
+    @CsvSource({"200, true", "100, true", "99, true", "90, false"})
+    void r39_aFollowerWithTheLeadersHeapLimitsTheTreeWhileItIsConnected(int heapPercent, boolean limits) {
+        MemoryBudget own = new MemoryBudget(1L << 30, 900_000);
+        PeerFixture server = PeerFixture.withHistory(3, 3).with(own).elected();
+        ScriptedLearner crowded = server.learner(1).ofOursThatLimitsTree().followerInfo(1);
+        ScriptedLearner other = server.learner(2).ofOursThatLimitsTree().followerInfo(1);
+        List.of(crowded, other).forEach(follower -> follower.ackEpoch(1, z(1, 2)));
+        List.of(crowded, other).forEach(ScriptedLearner::ackNewLeader);
+
+        crowded.sends(new TreeLimit(new ServerId(1), SMALL, own.usableBytes() / 100 * heapPercent).packet());
+        assertThat(server.peer().inspection().memory().treeLimitBytes())
+                .isEqualTo(limits ? SMALL : own.treeLimitBytes());
+
+        crowded.disconnects();
+        assertThat(server.peer().inspection().memory().treeLimitBytes()).isEqualTo(own.treeLimitBytes());
     }
 
     @ParameterizedTest
