@@ -157,6 +157,25 @@ final class TreeFaults {
     }
 
     /**
+     * Whether a server has seen only mismatches in earlier epochs. They are hints, so a dispute needs another digest from the current
+     * leader. A failed write has none.
+     */
+    boolean awaitsDigest() {
+        SimHost leader = world.leader();
+        if (victim == null || leader == null || !leader.isMatriarch()) {
+            return false;
+        }
+        long epoch = world.observed().epochOf(leader.sid());
+        boolean isLeaderChanged = DigestChecks.isChanged(leader.server().tree());
+        return world.hosts().stream()
+                .filter(host -> host.isMatriarch() && host.isUp())
+                .map(host -> host.server().tree())
+                .filter(tree -> DigestChecks.isChanged(tree) != isLeaderChanged)
+                .map(tree -> tree.digestCheck().firstOfEpoch())
+                .anyMatch(mismatch -> mismatch != null && mismatch.zxid().epoch() < epoch);
+    }
+
+    /**
      * Checks the outcome once the ensemble is at rest. The changed tree can win only with votes that say nothing about it: those of
      * ZooKeeper servers, and of servers that received it as a snapshot.
      */

@@ -209,7 +209,8 @@ public final class World {
                 "all servers to serve and accept writes",
                 0,
                 () -> hosts.stream().allMatch(host -> isServing(host) || plan.rejoinsInEveryEpoch(host.sid()))
-                        && observed.clients().acknowledgedWrites() >= writesBefore + WRITES_AFTER_HEALING);
+                        && observed.clients().acknowledgedWrites() >= writesBefore + WRITES_AFTER_HEALING
+                        && !faultInjector.treeFaults().awaitsDigest());
         clients.forEach(SimClient::quiesce);
         slowMembers.stopWriters();
         // A transfer that a fault has interrupted is repeated only after a pause.
