@@ -73,6 +73,11 @@ public final class DeliveredHistory {
         return proposals.isCreated(sessionId);
     }
 
+    /** Whether the transaction of a zxid that was logged somewhere has a digest. */
+    public boolean hasDigest(long zxid) {
+        return txn(zxid).digest() != null;
+    }
+
     Txn txn(long zxid) {
         return proposals.txn(zxid);
     }

@@ -157,8 +157,8 @@ final class TreeFaults {
     }
 
     /**
-     * Whether a server has seen only mismatches in earlier epochs. They are hints, so a dispute needs another digest from the current
-     * leader. A failed write has none.
+     * Whether a server with another tree than the leader still needs a digest from that leader to notice it. Digests of earlier epochs are
+     * only hints, and a failed write has none.
      */
     boolean awaitsDigest() {
         SimHost leader = world.leader();
@@ -171,8 +171,13 @@ final class TreeFaults {
                 .filter(host -> host.isMatriarch() && host.isUp())
                 .map(host -> host.server().tree())
                 .filter(tree -> DigestChecks.isChanged(tree) != isLeaderChanged)
-                .map(tree -> tree.digestCheck().firstOfEpoch())
-                .anyMatch(mismatch -> mismatch != null && mismatch.zxid().epoch() < epoch);
+                .anyMatch(tree -> !isDigestOf(epoch, tree.lastApplied()));
+    }
+
+    private boolean isDigestOf(long epoch, Zxid zxid) {
+        return zxid.epoch() == epoch
+                && zxid.counter() > 0
+                && world.observed().history().hasDigest(zxid.value());
     }
 
     /**
