@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The disks of servers take long to force what was written, never finish, or fail, while clients ask and are judged
- * (docs/guide/elections.md, A silent leader). {@code -Dfaults.heartbeatMillis=N} sets both bounds of heartbeats.
+ * (docs/guide/elections.md, Failure detection). {@code -Dfaults.heartbeatMillis=N} sets both bounds of heartbeats.
  */
 @Timeout(900)
 class ForceFaults {
@@ -38,16 +38,13 @@ class ForceFaults {
     /** Ten times the least bound of heartbeats, by default. */
     private static final Duration SLOW = Duration.ofSeconds(4);
 
-    /** It takes one or two seconds; five and more if the leader does not give way by itself, ten with servers of Apache's. */
-    private static final int REPLACED_MILLIS = 4_000;
-
     @RegisterExtension
     static final Servers SERVERS = Servers.onDemand();
 
     private final List<MachineFaults> machines = new ArrayList<>();
 
     @Test
-    void forcesWithinTheBoundSlowWritesDownAndNobodyElects() throws Exception {
+    void slowForces_causeNoElectionWhileAQuorumCommits() throws Exception {
         EnsembleProcess ensemble = start("slow");
         try (JudgedClients judged =
                 JudgedClients.startBesideReaders("/slow", CLIENTS, Addresses.of(ensemble.servers()), 1)) {
@@ -57,6 +54,7 @@ class ForceFaults {
                 slow("all", ensemble.servers(), millis, ensemble, judged);
             }
             slow("follower", List.of(ensemble.follower()), 1_000, ensemble, judged);
+            slow("leader", List.of(ensemble.leader()), 1_000, ensemble, judged);
             System.out.println("slow forces: " + judged.judge());
         } finally {
             ensemble.close();
@@ -100,16 +98,16 @@ class ForceFaults {
         judged.awaitReplies(REPLIES);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"PT1S", "PT8760H"})
-    void aLeaderWhoseForcesTakeLongerThanTheBoundGivesWay(Duration longer) throws Exception {
-        EnsembleProcess ensemble = start("gives-way-" + longer);
+    /** The followers commit without this disk, so the leader tolerates the stall for a minute. */
+    @Test
+    void aLeaderWhoseDiskHangs_isReplaced() throws Exception {
+        EnsembleProcess ensemble = start("hangs");
         try (JudgedClients judged =
                 JudgedClients.startBesideReaders("/hangs", CLIENTS, Addresses.of(ensemble.servers()), 1)) {
             judged.awaitReplies(REPLIES);
             ServerProcess old = ensemble.leader();
             long beganNanos = System.nanoTime();
-            machine(old).forceTakes(longer);
+            machine(old).forceTakes(Duration.ofDays(365));
             await("another leads").atMost(Addresses.START_BOUND).until(() -> ensemble.servers().stream()
                     .filter(server -> server != old)
                     .anyMatch(server ->
@@ -119,9 +117,8 @@ class ForceFaults {
             machine(old).mend();
             ensemble.awaitServing(Addresses.START_BOUND);
             judged.awaitReplies(REPLIES);
-            System.out.println("forces of the leader take " + longer + ": another leads after " + replacedMillis
-                    + " ms; " + judged.judge());
-            assertThat(replacedMillis).isLessThan(REPLACED_MILLIS);
+            System.out.println(
+                    "the leader's disk hangs: another leads after " + replacedMillis + " ms; " + judged.judge());
             EqualTrees.awaitAmong(ensemble);
         } finally {
             ensemble.close();
