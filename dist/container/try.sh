@@ -57,8 +57,14 @@ printf 'FROM localhost/matriarch:1\nENV RELEASE=2\n' > "$work/Dockerfile"
 build -f "$work/Dockerfile" -t localhost/matriarch:2 "$work"
 ok "built: $(podman image inspect --format '{{.Size}}' localhost/matriarch:1 | awk '{ print int($1 / 1e6) }') MB with the Java runtime"
 
-# Without the JDK's own class archive, a JVM cannot write one for an application.
-printf 'FROM localhost/jre\nRUN find /usr/lib/jvm /opt -name "*.jsa" -delete\n' > "$work/Dockerfile"
+# A wrapper at the front of PATH stands for a JVM that cannot write a class archive.
+cat > "$work/java" << 'END'
+#!/bin/sh
+case $* in *-Xshare:dump* | *-XX:AOTCacheOutput*) exit 1 ;; esac
+PATH=${PATH#/usr/local/sbin:} exec java "$@"
+END
+chmod 755 "$work/java"
+printf 'FROM localhost/jre\nCOPY java /usr/local/sbin/\n' > "$work/Dockerfile"
 build -f "$work/Dockerfile" -t localhost/no-archive "$work"
 build --build-arg BASE=localhost/no-archive -f "$here/Dockerfile" -t localhost/matriarch:slow "$here/.." 2> "$work/build.log" ||
     fail "no image with a JVM that writes no class archive: $(cat "$work/build.log")"
