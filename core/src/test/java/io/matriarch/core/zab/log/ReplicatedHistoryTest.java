@@ -6,6 +6,7 @@ import static io.matriarch.core.peer.Entries.z;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.database.Database;
+import io.matriarch.core.database.ReplicationMemory;
 import io.matriarch.core.peer.Entries;
 import io.matriarch.core.peer.MemoryDisk;
 import io.matriarch.core.port.Damage;
@@ -45,6 +46,13 @@ class ReplicatedHistoryTest {
         history.commitAll(NOW);
         assertThat(history.appliedCount()).isEqualTo(3);
         assertThat(history.appliedBytes()).isEqualTo(3 * sizeBytes);
+    }
+
+    @Test
+    void theLogTail_hasRoomForAnEntryLargerThanItsBuffer() {
+        history.buffers().fixAt(3);
+        append(entry(5, 1));
+        assertThat(history.buffers().tailLimitBytes()).isGreaterThan(ReplicationMemory.bytesOf(entry(5, 1)));
     }
 
     @Test
