@@ -39,7 +39,7 @@ final class ConfigCheckBuilder {
         this.config = config;
         this.options = options;
         this.problems = new ArrayList<>(settings.orderedProblems());
-        this.warnings = new ArrayList<>(settings.warnings());
+        this.warnings = new ArrayList<>(settings.shownWarnings());
     }
 
     ConfigCheck check(int exitCode) {
@@ -94,7 +94,7 @@ final class ConfigCheckBuilder {
         } else if (!isRead) {
             meaning = "matches the server's built-in behavior";
         } else {
-            meaning = ConfigKeys.effectOf(key, config);
+            meaning = effectOf(key);
         }
         return new ConfigLine(
                 setting.file(),
@@ -128,7 +128,7 @@ final class ConfigCheckBuilder {
             meaning = warning;
         } else if (settings.isUsed(name) || isUnprefixedOption(name)) {
             effect = Effect.USED;
-            meaning = ConfigKeys.effectOf(key.isEmpty() ? name : key, config);
+            meaning = effectOf(key.isEmpty() ? name : key);
         } else if (ConfigKeys.isSupported(key)) {
             effect = Effect.IGNORED;
             meaning = "is ignored: the key is read only from the file, or belongs to a disabled feature";
@@ -146,10 +146,14 @@ final class ConfigCheckBuilder {
                     || settings.isUsed(Settings.PREFIX + name)
                     || (isUnprefixedOption(name) && settings.systemProperty(name) != null);
             if (!isSet) {
-                defaults.add(new ConfigLine(null, 0, name, "", Effect.DEFAULT, ConfigKeys.effectOf(name, config)));
+                defaults.add(new ConfigLine(null, 0, name, "", Effect.DEFAULT, effectOf(name)));
             }
         }
         return defaults;
+    }
+
+    private String effectOf(String key) {
+        return Secrets.shownText(ConfigKeys.effectOf(key, config));
     }
 
     /** The JAAS option has no explanation, and is listed only if it causes an error or a warning. */

@@ -109,7 +109,7 @@ final class ConfigReader {
 
     /** Returns the configuration that has been read so far, which can be invalid. */
     private ServerConfig snapshot() {
-        return new ServerConfig(builder, settings.warnings());
+        return new ServerConfig(builder, settings.shownWarnings());
     }
 
     private void readAll() {

@@ -26,6 +26,10 @@ public final class Secrets {
     /** A secret setting that a missing line break or a trailing backslash has joined to another value. */
     private static final Pattern JOINED_SECRET = Pattern.compile("(?i)(password|superdigest)\\s*=");
 
+    /** The value of such a setting in a message, unless it is already masked or is empty. */
+    private static final Pattern QUOTED_SECRET =
+            Pattern.compile("(" + JOINED_SECRET.pattern() + "\\s*)(?!\\*\\*\\*|: )\\S+");
+
     private Secrets() {}
 
     /** Returns the value of any system property, including the JVM's own, masked if it could be a secret. */
@@ -65,6 +69,11 @@ public final class Secrets {
         return JOINED_SECRET.matcher(TrailingComment.removeFrom(value)).find()
                 ? "seems to contain another setting with a secret; put each setting on its own line"
                 : TrailingComment.ADVICE;
+    }
+
+    /** Returns any message with joined secrets masked. A message about one setting can quote the value of another. */
+    static String shownText(String message) {
+        return QUOTED_SECRET.matcher(message).replaceAll("$1" + HIDDEN);
     }
 
     /** Returns any line of a file with its value masked if it could be a secret. */

@@ -74,7 +74,7 @@ final class Settings implements ConfigErrorSink {
         return ordered;
     }
 
-    /** Replaces the errors that a trailing comment has caused with one error that names it. */
+    /** Replaces the errors that a trailing comment has caused with one error that names it, and masks joined secrets. */
     private List<String> explained(List<String> errors) {
         List<String> explained = new ArrayList<>();
         for (String error : errors) {
@@ -83,6 +83,7 @@ final class Settings implements ConfigErrorSink {
                 explained.add(cause);
             }
         }
+        explained.replaceAll(Secrets::shownText);
         return explained;
     }
 
@@ -140,6 +141,11 @@ final class Settings implements ConfigErrorSink {
     /** Returns the mutable list of warnings, one line each. */
     List<String> warnings() {
         return warnings;
+    }
+
+    /** Returns the warnings with joined secrets masked. */
+    List<String> shownWarnings() {
+        return warnings.stream().map(Secrets::shownText).toList();
     }
 
     /** Supplies the contents of files that do not exist yet. */

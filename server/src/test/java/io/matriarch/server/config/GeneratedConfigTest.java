@@ -130,6 +130,22 @@ class GeneratedConfigTest {
     }
 
     @Test
+    void secretThatIsJoinedToOneLine_isNotShownInTheMessageAboutAnother() throws Exception {
+        // The colon keeps a joined address from being resolved as a host name.
+        String secret = "DigestAuthenticationProvider.superDigest=super:" + PASSWORD;
+        List<String> own = List.of("dataDir=" + dir, "clientPort=2181", "clientPortAddress=127.0.0.1");
+        for (String joined : own) {
+            for (List<String> others : List.of(List.<String>of(), LINES)) {
+                List<String> lines = new ArrayList<>(others);
+                lines.addAll(own);
+                lines.add(joined + secret);
+                Files.write(file, lines);
+                read(Map.of());
+            }
+        }
+    }
+
+    @Test
     void jaasFile() throws Exception {
         Path jaas = dir.resolve("jaas.conf");
         Files.write(
@@ -161,6 +177,9 @@ class GeneratedConfigTest {
             assertThat(told).isNotBlank();
         }
         assertThat(told).doesNotContain(PASSWORD);
-        new ConfigReader(file, options::get).check();
+        ConfigCheck check = new ConfigReader(file, options::get).check();
+        assertThat(List.of(check.lines(), check.defaults(), check.problems(), check.warnings())
+                        .toString())
+                .doesNotContain(PASSWORD);
     }
 }
