@@ -31,8 +31,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>When unstored transactions and the old data of its snapshot fill the replication buffer, a server takes no more transactions until its
  * disk has advanced. If the old data alone fills it, the snapshot is abandoned with a warning. A snapshot for another server starts again.
- * A server that releases its tree to receive another serves no clients meanwhile. An online restore is rejected if the distinct ACLs of the
- * backup need more than three quarters of the buffers.
+ * Data that is deleted during a snapshot counts as state until the snapshot has released it. A server that releases its tree to receive
+ * another serves no clients meanwhile. An online restore is rejected if the distinct ACLs of the backup need more than three quarters of
+ * the buffers.
  *
  * <p>A server that the launcher has started compares this account with the live heap. If two full collections in a row find more, it warns
  * and lowers its limits by {@code matriarch_heap_correction_bytes} until the difference is gone. The warning can also appear while a server
@@ -85,6 +86,11 @@ public final class HeapLedger {
         return tree == null ? 0 : tree.get().extraHeapBytes(layout);
     }
 
+    /** The tree, and what was deleted from it while a snapshot is open. */
+    private long heldTreeBytes() {
+        return treeBytes.getAsLong() + (tree == null ? 0 : tree.get().unreleasedBytes());
+    }
+
     /** The sessions of the ensemble. No more clients than that can return to this server. */
     public long sessionCount() {
         return tree == null ? 0 : tree.get().sessionCount();
@@ -101,7 +107,7 @@ public final class HeapLedger {
 
     /** The heap use of the tree, sessions, watches, identities and connections. */
     public long stateBytes() {
-        return treeBytes.getAsLong()
+        return heldTreeBytes()
                 + layoutBytes()
                 + sessionCount() * HeapEstimate.SESSION_BYTES
                 + watches.usedBytes()
@@ -227,12 +233,12 @@ public final class HeapLedger {
 
     /** The room for larger reservations. They leave the tree a margin, so that they alone never make it full. */
     long reservableBytes() {
-        return Math.max(0, unreservedBytes() - treeBytes.getAsLong() - 2 * budget.marginBytes());
+        return Math.max(0, unreservedBytes() - heldTreeBytes() - 2 * budget.marginBytes());
     }
 
     /** The room for state that another server has already accepted, which may take half of the minimum for buffers. */
     long overdraftBytes() {
-        return Math.max(0, unreservedBytes() - treeBytes.getAsLong() + budget.minBufferBytes() / 2);
+        return Math.max(0, unreservedBytes() - heldTreeBytes() + budget.minBufferBytes() / 2);
     }
 
     private long unreservedBytes() {

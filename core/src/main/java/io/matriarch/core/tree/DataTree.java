@@ -49,6 +49,7 @@ public final class DataTree {
     private final ZnodeSet ttlNodes = new ZnodeSet();
     private final TreeSize size = new TreeSize();
     private final List<TreeView> views = new ArrayList<>();
+    private final List<FrozenTree> snapshots = new ArrayList<>();
     private final TxnApplier applier = new TxnApplier(this);
     private final Quotas quotas = new Quotas(this);
     private final SequenceCounters sequences = new SequenceCounters();
@@ -431,7 +432,22 @@ public final class DataTree {
      * sessions and ACLs, not znodes. The caller must close the view.
      */
     public FrozenTree freeze() {
-        return new FrozenTree(this, root);
+        FrozenTree snapshot = new FrozenTree(this, root);
+        snapshots.add(snapshot);
+        return snapshot;
+    }
+
+    void closed(FrozenTree snapshot) {
+        snapshots.remove(snapshot);
+    }
+
+    /** The heap that the tree has given up, but that open snapshots still use. They share that data, so the largest amount counts. */
+    public long unreleasedBytes() {
+        long bytes = 0;
+        for (int i = 0; i < snapshots.size(); i++) {
+            bytes = Math.max(bytes, snapshots.get(i).unreleasedBytes());
+        }
+        return bytes;
     }
 
     /** Opens a point-in-time view of the znodes, in constant time. The caller must close it. */

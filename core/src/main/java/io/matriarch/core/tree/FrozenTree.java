@@ -57,9 +57,14 @@ public final class FrozenTree implements AutoCloseable {
         return zxid;
     }
 
-    /** The heap that old versions take, without the part by which the tree has shrunk since. */
+    /** The heap that old versions take beyond {@link #unreleasedBytes}. */
     public long retainedBytes() {
-        return Math.max(0, view.retainedBytes() - Math.max(0, treeBytesBefore - tree.heapBytes()));
+        return view.retainedBytes() - unreleasedBytes();
+    }
+
+    /** The old versions that take the room by which the tree has shrunk. They count as state, so that deletions need not wait. */
+    long unreleasedBytes() {
+        return Math.min(view.retainedBytes(), Math.max(0, treeBytesBefore - tree.heapBytes()));
     }
 
     /** The part that has been read, from 0 to 1. */
@@ -121,6 +126,7 @@ public final class FrozenTree implements AutoCloseable {
         isClosed = true;
         acls.clear();
         view.close();
+        tree.closed(this);
     }
 
     // --- the cursor ----------------------------------------------------------------------------------------------
