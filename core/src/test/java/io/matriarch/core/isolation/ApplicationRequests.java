@@ -49,6 +49,11 @@ final class ApplicationRequests {
                 .toList();
     }
 
+    /** Half of the connections start as those of ClickHouse do. Only they may send a check outside a multi. */
+    Request first(long zxid) {
+        return random.nextBoolean() ? new Request.GetData(KeeperFlag.FLAGS_PATH, false) : next(zxid);
+    }
+
     /** Prefers creates, so that there is something to find. {@code zxid} is that of an earlier moment. */
     Request next(long zxid) {
         return of(

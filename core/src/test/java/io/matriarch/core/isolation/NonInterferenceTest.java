@@ -129,7 +129,8 @@ class NonInterferenceTest {
         }
 
         void act(Application other) {
-            if (isClosed || random.nextInt(60) == 0) {
+            boolean reconnects = isClosed || random.nextInt(60) == 0;
+            if (reconnects) {
                 reconnect(client.sessionId);
             }
             if (random.nextInt(30) == 0) {
@@ -139,7 +140,8 @@ class NonInterferenceTest {
                 shared.server.settle();
             }
             // Both runs have the same number of rounds, so this is the same moment in the application's own history.
-            Request request = requests.next(zxids.get(random.nextInt(zxids.size())));
+            long zxid = zxids.get(random.nextInt(zxids.size()));
+            Request request = reconnects ? requests.first(zxid) : requests.next(zxid);
             transcript.add(
                     request instanceof Request.SetWatches set
                             ? set.toString().replaceFirst("=\\d+", "")
