@@ -9,6 +9,8 @@ import java.util.regex.Pattern;
  */
 public final class Secrets {
     private static final String HIDDEN = "***";
+    private static final String JOINED_ADVICE =
+            "seems to contain another setting with a secret; put each setting on its own line";
     private static final int LONGEST_SHOWN = 5;
 
     private static final Pattern SECRET = Pattern.compile("pass|pas+w|pwd|pw$|secret|credential|digest|auth.?token");
@@ -26,9 +28,9 @@ public final class Secrets {
     /** A secret setting that a missing line break or a trailing backslash has joined to another value. */
     private static final Pattern JOINED_SECRET = Pattern.compile("(?i)(password|superdigest)\\s*=");
 
-    /** The value of such a setting in a message, unless it is already masked or is empty. */
+    /** A message from the value of such a setting on, unless that is masked or empty. Nothing marks where the value ends. */
     private static final Pattern QUOTED_SECRET =
-            Pattern.compile("(" + JOINED_SECRET.pattern() + "\\s*)(?!\\*\\*\\*|: )\\S+");
+            Pattern.compile("(" + JOINED_SECRET.pattern() + "\\s*)(?!\\*\\*\\*|: )\\S.*", Pattern.DOTALL);
 
     private Secrets() {}
 
@@ -66,14 +68,12 @@ public final class Secrets {
         if (!JOINED_SECRET.matcher(value).find()) {
             return message;
         }
-        return JOINED_SECRET.matcher(TrailingComment.removeFrom(value)).find()
-                ? "seems to contain another setting with a secret; put each setting on its own line"
-                : TrailingComment.ADVICE;
+        return JOINED_SECRET.matcher(TrailingComment.removeFrom(value)).find() ? JOINED_ADVICE : TrailingComment.ADVICE;
     }
 
-    /** Returns any message with joined secrets masked. A message about one setting can quote the value of another. */
+    /** Returns any message, cut off at a joined secret. A message about one setting can quote the value of another. */
     static String shownText(String message) {
-        return QUOTED_SECRET.matcher(message).replaceAll("$1" + HIDDEN);
+        return QUOTED_SECRET.matcher(message).replaceAll("$1" + HIDDEN + ": " + JOINED_ADVICE);
     }
 
     /** Returns any line of a file with its value masked if it could be a secret. */

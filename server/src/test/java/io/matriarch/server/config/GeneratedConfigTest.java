@@ -132,7 +132,7 @@ class GeneratedConfigTest {
     @Test
     void secretThatIsJoinedToOneLine_isNotShownInTheMessageAboutAnother() throws Exception {
         // The colon keeps a joined address from being resolved as a host name.
-        String secret = "DigestAuthenticationProvider.superDigest=super:" + PASSWORD;
+        String secret = "DigestAuthenticationProvider.superDigest=super:two words " + PASSWORD;
         List<String> own = List.of("dataDir=" + dir, "clientPort=2181", "clientPortAddress=127.0.0.1");
         for (String joined : own) {
             for (List<String> others : List.of(List.<String>of(), LINES)) {
