@@ -105,7 +105,7 @@ public final class HeapLedger {
         return standardBytes == MemoryBudget.NO_LIMIT ? standardBytes : Math.max(1, standardBytes + layoutBytes);
     }
 
-    /** The heap use of the tree, sessions, watches, identities and connections. */
+    /** The heap use of the tree, sessions, watches, identities, connections, and deleted data that a snapshot holds. */
     public long stateBytes() {
         return heldTreeBytes()
                 + layoutBytes()

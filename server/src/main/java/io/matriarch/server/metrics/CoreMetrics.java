@@ -191,7 +191,7 @@ final class CoreMetrics {
     private void ledger(HeapLedger ledger) {
         gauge(
                 "matriarch_heap_state_bytes",
-                "heap use of the tree, sessions, watches and connections",
+                "heap use of the tree, sessions, watches, connections, and deleted data that a snapshot holds",
                 ledger.stateBytes());
         gauge(
                 "matriarch_heap_watches_bytes",
