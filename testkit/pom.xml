@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.matriarch</groupId>
     <artifactId>matriarch</artifactId>
-    <version>0.3.0</version>
+    <version>0.4.0-SNAPSHOT</version>
   </parent>
   <!-- tooling/publish/testkit builds the published matriarch-testkit artifact from this module. -->
   <artifactId>matriarch-testkit-classes</artifactId>

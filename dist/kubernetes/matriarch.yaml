@@ -186,7 +186,7 @@ spec:
         # A newly added server waits until it can no longer outvote the servers that have the data.
         - name: may-join
           command: [may-join, "3"]
-          image: "matriarch:0.3.0"
+          image: "matriarch:0.4.0"
           resources:
             limits:
               memory: 1Gi
@@ -203,7 +203,7 @@ spec:
             - {name: data, mountPath: /data}
       containers:
         - name: server
-          image: "matriarch:0.3.0"
+          image: "matriarch:0.4.0"
           resources:
             limits:
               memory: 1Gi

@@ -15,7 +15,7 @@
     <dependency>
       <groupId>io.matriarch</groupId>
       <artifactId>matriarch-candidate</artifactId>
-      <version>0.3.0</version>
+      <version>0.4.0-SNAPSHOT</version>
     </dependency>
     <dependency>
       <groupId>com.zaxxer</groupId>

@@ -16,7 +16,7 @@
     <dependency>
       <groupId>io.matriarch</groupId>
       <artifactId>matriarch-spring-boot-starter</artifactId>
-      <version>0.3.0</version>
+      <version>0.4.0-SNAPSHOT</version>
     </dependency>
     <!-- end snippet -->
     <!-- Optional: health and metrics. -->
@@ -27,7 +27,7 @@
     <dependency>
       <groupId>io.matriarch</groupId>
       <artifactId>matriarch-testkit</artifactId>
-      <version>0.3.0</version>
+      <version>0.4.0-SNAPSHOT</version>
       <scope>test</scope>
     </dependency>
     <dependency>

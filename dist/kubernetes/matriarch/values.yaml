@@ -1,5 +1,5 @@
 # A tag can be reused. "kubectl exec zk-0 -c server -- matriarch version" shows the commit that a pod runs.
-image: matriarch:0.3.0
+image: matriarch:0.4.0
 # For a private registry, as in [{name: registry-login}].
 imagePullSecrets: []
 

@@ -3,7 +3,7 @@
   <groupId>org.example</groupId><artifactId>plain</artifactId><version>1</version>
   <properties><maven.compiler.release>17</maven.compiler.release><project.build.sourceEncoding>UTF-8</project.build.sourceEncoding></properties>
   <dependencyManagement><dependencies>
-    <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-bom</artifactId><version>0.3.0</version><type>pom</type><scope>import</scope></dependency>
+    <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-bom</artifactId><version>0.4.0-SNAPSHOT</version><type>pom</type><scope>import</scope></dependency>
   </dependencies></dependencyManagement>
   <dependencies>
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-candidate</artifactId></dependency>
