@@ -29,6 +29,11 @@ public interface Leadership {
     /** Returns the path of the candidate's znode. */
     String path();
 
+    /** Returns the chroot of the connect string, to which {@link #path()} is relative, or an empty string. */
+    default String chroot() {
+        return "";
+    }
+
     /** Returns the ID of the session that owns the znode. */
     long sessionId();
 

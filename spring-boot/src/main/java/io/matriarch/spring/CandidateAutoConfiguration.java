@@ -5,7 +5,6 @@ import io.matriarch.candidate.ElectionSession;
 import java.util.stream.Collectors;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
-import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.LazyInitializationExcludeFilter;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -23,6 +22,7 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.DependsOn;
 import org.springframework.context.annotation.Fallback;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
@@ -40,6 +40,7 @@ import org.springframework.util.ClassUtils;
  */
 @AutoConfiguration
 @EnableConfigurationProperties(CandidateProperties.class)
+@Import(TransactionFenceConfiguration.class)
 public class CandidateAutoConfiguration {
     private static final String SCOPE_REFRESHED =
             "org.springframework.cloud.context.scope.refresh.RefreshScopeRefreshedEvent";
@@ -193,26 +194,6 @@ public class CandidateAutoConfiguration {
         }
         Jobs jobs = new Jobs(methods.jobs(), session, paths, properties, running, availability, events);
         return new CandidateLifecycle(context, properties, methods.electionNames(), elections, jobs, events, scan);
-    }
-
-    @Bean(name = TransactionFence.BEAN)
-    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-    @Conditional(FencesTransactions.class)
-    static BeanPostProcessor candidateTransactionFence(ConfigurableListableBeanFactory beans) {
-        if (!ClassUtils.isPresent("org.springframework.jdbc.datasource.ConnectionHolder", beans.getBeanClassLoader())) {
-            throw new IllegalStateException("matriarch.candidate.fence-transactions=true needs spring-jdbc."
-                    + " Add spring-boot-starter-jdbc or spring-boot-starter-data-jpa.");
-        }
-        return TransactionFence.create(beans);
-    }
-
-    /** Without an election there is nothing to fence, and a test may use any database. */
-    static final class FencesTransactions implements Condition {
-        @Override
-        public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
-            StarterProperties properties = StarterProperties.of(context.getEnvironment());
-            return properties.fenceTransactions() && !properties.unguarded();
-        }
     }
 
     /** Matches a string or a list. {@code @ConditionalOnProperty} does not match a list. */

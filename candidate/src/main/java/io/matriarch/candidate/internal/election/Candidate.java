@@ -375,7 +375,7 @@ public final class Candidate implements AutoCloseable {
     private void deliver(CandidacyEvent event) {
         if (event instanceof CandidacyEvent.Leading leading) {
             Lease granted = (Lease) leading.leadership();
-            granted.attach(session.keeper());
+            granted.attach(session.keeper(), session.chroot());
             held = granted;
             if (resignations.get() > 0) {
                 granted.revoke(Lease.End.RESIGNED);

@@ -46,6 +46,7 @@ final class Lease implements Leadership {
 
     private final LeaseResources resources = new LeaseResources();
     private volatile @Nullable SessionKeeper keeper;
+    private volatile String chroot = "";
 
     private long untilNanos;
 
@@ -135,9 +136,10 @@ final class Lease implements Leadership {
         isAbandoned = true;
     }
 
-    /** Provides the connection for {@link #multi}. */
-    void attach(SessionKeeper sessionKeeper) {
+    /** Provides the connection for {@link #multi}, and its chroot. */
+    void attach(SessionKeeper sessionKeeper, String sessionChroot) {
         keeper = sessionKeeper;
+        chroot = sessionChroot;
     }
 
     LeaseResources resources() {
@@ -147,6 +149,11 @@ final class Lease implements Leadership {
     @Override
     public String path() {
         return path;
+    }
+
+    @Override
+    public String chroot() {
+        return chroot;
     }
 
     @Override
