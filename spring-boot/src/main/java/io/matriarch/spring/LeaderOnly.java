@@ -44,4 +44,7 @@ public @interface LeaderOnly {
      * are not affected. A message listener that lets the exception pass uses up a delivery attempt.
      */
     boolean throwIfSkipped() default false;
+
+    /** Whether a call by other code returns normally if this instance does not lead. The work is not passed to the leader. */
+    boolean returnIfSkipped() default false;
 }

@@ -309,7 +309,7 @@ abstract class ApplicationFixture {
 
     /** Runs the given code as a guarded method. */
     static class Guarded {
-        @LeaderOnly
+        @LeaderOnly(returnIfSkipped = true)
         public void run(Runnable code) {
             code.run();
         }
