@@ -66,10 +66,15 @@ public final class CandidacyBuilder {
         return this;
     }
 
-    /** Enables a last will; see {@link ElectionSession.Builder#ownWitness}. */
-    public CandidacyBuilder ownWitness() {
-        own().ownWitness();
+    /** See {@link ElectionSession.Builder#ownWitness(boolean)}. */
+    public CandidacyBuilder ownWitness(boolean value) {
+        own().ownWitness(value);
         return this;
+    }
+
+    /** See {@link ElectionSession.Builder#ownWitness()}. */
+    public CandidacyBuilder ownWitness() {
+        return ownWitness(true);
     }
 
     /** See {@link ElectionSession.Builder#rejoinAfterDataLoss}. */

@@ -393,45 +393,26 @@ public final class ElectionSession implements AutoCloseable {
         }
 
         /**
-         * The former name of {@link #onWarning}.
+         * Sets whether this session may use the process's own {@link Witness}. The default is true. That witness is one small shell for all
+         * sessions of the process. It closes them when the process dies, so that the next candidate leads at once.
          *
-         * @deprecated use {@link #onWarning}
+         * <p>A session prefers the host's witness service, whatever this setting is. To leave no last will at all, set the system property
+         * {@code matriarch.witness} or the variable {@code MATRIARCH_WITNESS} to {@code none}.
+         *
+         * <p>Where no witness can work, the process gets one warning, and the session timeout applies. The rules for TLS, containers and
+         * child processes are in docs/guide/last-will.md.
          */
-        @Deprecated
-        @SuppressWarnings("InlineMeSuggester") // its annotation is not a dependency
-        public Builder troubled(Consumer<String> listener) {
-            return onWarning(listener);
-        }
-
-        /**
-         * Starts a {@link Witness} of this process's own if the host's witness service is absent or fails. It is a small shell that closes
-         * the session when this process dies, so that the next candidate leads at once. Has no effect if {@code matriarch.witness} or
-         * {@code MATRIARCH_WITNESS} is {@code none}. In a container that stops with the JVM, the shell is unreliable, and the session
-         * reports that there is no last will; see docs/guide/last-will.md.
-         *
-         * <p>A session prefers the service. With {@code ownWitness()}, it falls back to the shell if the service cannot be reached or
-         * rejects the will, for example because a killed service left its socket file behind. It then retries the service at intervals of 1
-         * to 30 seconds, and stops the shell once the service has accepted the will.
-         *
-         * <p>If {@code setpriv} (util-linux 2.33 or later) is installed, the shell of {@code ownWitness()} detects the death within a
-         * millisecond. Otherwise, and for all other witnesses, detection waits until the kernel has freed the process's memory, which takes
-         * about 10 ms per 100 MB.
-         *
-         * <p>With TLS or credentials, the shell starts a small JVM after the process has died. That JVM closes the session with the
-         * process's own certificate, passwords or JAAS file, so failover waits for that JVM to start. It needs the library on the JVM's
-         * class path. An application in a Spring Boot jar or on the module path needs the service instead.
-         *
-         * <p>The container is assumed to stop with the JVM if its PID 1 is the JVM, a shell script that ends with the JVM, or tini,
-         * dumb-init or catatonit running one of those. The session then warns once. The shell still runs, and with {@code setpriv} it often
-         * closes the session before it is killed. A script with a {@code sleep} or a loop after the JVM's command is assumed to outlive the
-         * JVM, as is any other ancestor.
-         */
-        public Builder ownWitness() {
-            witness.wantOwn();
+        public Builder ownWitness(boolean value) {
+            witness.allowOwn(value);
             return this;
         }
 
-        /** Leaves the last will with this witness instead of the host's; the supplier is called again if it fails or is gone. */
+        /** Lets this session use the process's own {@link Witness}, which is the default; see {@link #ownWitness(boolean)}. */
+        public Builder ownWitness() {
+            return ownWitness(true);
+        }
+
+        /** Leaves the last will with this witness instead of the default one. The supplier is called again if it fails or is gone. */
         public Builder witness(Supplier<? extends Witness> chosen) {
             witness.choose(Objects.requireNonNull(chosen, "chosen"));
             return this;
@@ -446,17 +427,6 @@ public final class ElectionSession implements AutoCloseable {
         public Builder onLastWillChange(Consumer<Boolean> listener) {
             witness.onChange(Objects.requireNonNull(listener, "listener"));
             return this;
-        }
-
-        /**
-         * The former name of {@link #onLastWillChange}.
-         *
-         * @deprecated use {@link #onLastWillChange}
-         */
-        @Deprecated
-        @SuppressWarnings("InlineMeSuggester") // its annotation is not a dependency
-        public Builder lastWill(Consumer<Boolean> listener) {
-            return onLastWillChange(listener);
         }
 
         /**

@@ -38,9 +38,9 @@ public final class WitnessSelector {
         supplier = witness;
     }
 
-    /** Allows starting a witness process if the host has no witness service. */
-    public void wantOwn() {
-        isOwnWanted = true;
+    /** Sets whether the process's own witness is used if the host has no witness service. */
+    public void allowOwn(boolean value) {
+        isOwnWanted = value;
     }
 
     /** Sets the listener that is notified when the session gains or loses its last will. */

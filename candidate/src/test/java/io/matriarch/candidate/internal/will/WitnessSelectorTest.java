@@ -93,7 +93,7 @@ class WitnessSelectorTest {
     void none_disablesTheOwnWitnessToo() throws Exception {
         System.setProperty(WitnessSocket.PROPERTY, "none");
         WitnessSelector choice = new WitnessSelector();
-        choice.wantOwn();
+        choice.allowOwn(true);
         assertThat(choice.sources(Runnable::run, ClientLogin::plain)).isEmpty();
     }
 
