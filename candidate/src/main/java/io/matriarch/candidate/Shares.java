@@ -1,5 +1,6 @@
 package io.matriarch.candidate;
 
+import io.matriarch.candidate.internal.concurrent.KeepAlive;
 import io.matriarch.candidate.internal.concurrent.ShutdownHook;
 import io.matriarch.candidate.internal.session.Session;
 import io.matriarch.candidate.internal.share.ShareInstance;
@@ -29,6 +30,7 @@ public final class Shares implements AutoCloseable {
 
     private Shares(Builder builder, Work work) {
         instance = new ShareInstance(builder.session, builder.path, builder.parts, builder.overrun, work);
+        KeepAlive.until(instance.whenClosed());
         if (builder.hasShutdownHook) {
             ShutdownHook.add(instance::close, instance.whenClosed());
         }
