@@ -40,7 +40,7 @@ import org.springframework.util.ClassUtils;
  */
 @AutoConfiguration
 @EnableConfigurationProperties(CandidateProperties.class)
-@Import(TransactionFenceConfiguration.class)
+@Import({GuardConfiguration.class, TransactionFenceConfiguration.class})
 public class CandidateAutoConfiguration {
     private static final String SCOPE_REFRESHED =
             "org.springframework.cloud.context.scope.refresh.RefreshScopeRefreshedEvent";
@@ -55,18 +55,6 @@ public class CandidateAutoConfiguration {
             ConfigurableListableBeanFactory beans, Environment environment) {
         StarterProperties properties = StarterProperties.of(environment);
         return new LeaderOnlyPostProcessor(beans, properties.hasServers(), properties.unguarded());
-    }
-
-    @Bean
-    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-    static EntryAdvisor.PostProcessor leaderOnlyEntryPostProcessor() {
-        return new EntryAdvisor.PostProcessor();
-    }
-
-    @Bean
-    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-    static ParameterlessListeners leaderOnlyListenerFactory() {
-        return new ParameterlessListeners();
     }
 
     /** A lazy bean would never run its jobs, and would miss the first calls of its named elections. */

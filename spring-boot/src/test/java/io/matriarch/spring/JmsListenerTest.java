@@ -30,7 +30,6 @@ import org.springframework.jms.core.JmsTemplate;
 import org.springframework.jms.listener.MessageListenerContainer;
 import org.springframework.jms.listener.SimpleMessageListenerContainer;
 import org.springframework.jms.support.converter.SimpleMessageConverter;
-import org.springframework.web.bind.annotation.PostMapping;
 
 /** Runs {@code @JmsListener} against an embedded ActiveMQ broker, with Spring's default of acknowledging before the listener runs. */
 @VerifyTier
@@ -136,8 +135,7 @@ class JmsListenerTest extends BrokerFixture {
     }
 
     static class Report {
-        @LeaderOnly
-        @PostMapping("/refresh")
+        @LeaderOnly(returnIfSkipped = true)
         public void refresh() {}
 
         @LeaderOnly(throwIfSkipped = true)
@@ -145,7 +143,7 @@ class JmsListenerTest extends BrokerFixture {
     }
 
     @Test
-    void unannotatedListenerOnAFollower_skipsGuardedCalls_unlessTheyAskToThrow() {
+    void unannotatedListenerOnAFollower_skipsOrThrowsAsTheMethodDeclares() {
         rival(path);
         run(application(UnannotatedListeners.class, Guarded.class, Report.class).properties("queue=" + queue));
 
@@ -155,7 +153,6 @@ class JmsListenerTest extends BrokerFixture {
         assertThat(journal.entries())
                 .filteredOn(entry -> !entry.contains("Report.require()"))
                 .containsExactly("rival leads", "returned 1", "returned 2");
-        assertThat(warnings()).hasSize(2).allMatch(warning -> warning.contains("annotate the caller"));
     }
 
     @EnableJms

@@ -133,7 +133,7 @@ class SpringCloudTest extends ApplicationFixture {
     }
 
     static class NamedElection {
-        @LeaderOnly("/services/${spring.application.name}")
+        @LeaderOnly(value = "/services/${spring.application.name}", returnIfSkipped = true)
         public void work() {}
     }
 
