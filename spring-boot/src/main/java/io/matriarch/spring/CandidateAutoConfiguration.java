@@ -131,7 +131,7 @@ public class CandidateAutoConfiguration {
                 .shutdownHook(false)
                 .rejoinAfterDataLoss(StarterProperties.of(environment).rejoinAfterDataLoss());
         SecurityProperties.of(environment).applyTo(builder);
-        return running.closeAtShutdown((properties.ownWitness() ? builder.ownWitness() : builder).start());
+        return running.closeAtShutdown(builder.ownWitness(properties.ownWitness()).start());
     }
 
     @Bean
