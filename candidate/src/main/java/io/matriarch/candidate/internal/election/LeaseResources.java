@@ -10,7 +10,7 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /** The resources that are closed when one leadership ends. Thread-safe. */
-final class LeaseResources {
+public final class LeaseResources {
     private final Set<Entry> open = new LinkedHashSet<>();
 
     /** Null until the leadership has ended. */
@@ -43,7 +43,7 @@ final class LeaseResources {
         }
     }
 
-    Leadership.Registration add(AutoCloseable resource) {
+    public Leadership.Registration add(AutoCloseable resource) {
         Entry entry = new Entry(resource);
         Executor closing;
         synchronized (this) {
@@ -59,7 +59,7 @@ final class LeaseResources {
     }
 
     /** Closes all resources in parallel, and later ones as they are added. The result completes when the present ones are closed. */
-    CompletableFuture<Void> closeAll(Executor executor) {
+    public CompletableFuture<Void> closeAll(Executor executor) {
         List<Entry> entries;
         synchronized (this) {
             threads = executor;

@@ -9,7 +9,7 @@ import java.util.function.LongSupplier;
  * and between a checkpoint and its restore. The wall clock then jumps ahead, and this clock adds the jump. If an operator sets the wall
  * clock forward, a lease expires early, which is safe.
  */
-final class SuspendAwareClock {
+public final class SuspendAwareClock {
     private static final SuspendAwareClock OWN = new SuspendAwareClock(System::nanoTime, System::currentTimeMillis);
 
     private static final long MILLISECOND = TimeUnit.MILLISECONDS.toNanos(1);
@@ -37,7 +37,7 @@ final class SuspendAwareClock {
     }
 
     /** The current time in nanoseconds. Only differences are meaningful. */
-    static long now() {
+    public static long now() {
         return OWN.nanos();
     }
 
