@@ -4,15 +4,20 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** A small HTTP server that responds to GET and HEAD requests for fixed paths. */
+/**
+ * A small HTTP server that responds to GET, HEAD and OPTIONS requests for fixed paths. OPTIONS gets the status of GET, because it is the
+ * default method of HAProxy's health check.
+ */
 public final class HttpEndpoint implements AutoCloseable {
     /** The timeout in seconds for reading a request and for writing a response. */
     private static final String LONGEST_SECONDS = "5";
 
     private static final int THREADS = 2;
+    private static final List<String> METHODS = List.of("GET", "HEAD", "OPTIONS");
 
     private final HttpServer server;
     private final ExecutorService threads = Executors.newFixedThreadPool(THREADS, task -> {
@@ -24,7 +29,7 @@ public final class HttpEndpoint implements AutoCloseable {
     /** Writes the response to a request for the path. */
     @FunctionalInterface
     public interface Responder {
-        /** {@code isBodyWanted} is false for HEAD. */
+        /** {@code isBodyWanted} is true only for GET. */
         void respond(HttpExchange exchange, boolean isBodyWanted) throws IOException;
     }
 
@@ -62,10 +67,12 @@ public final class HttpEndpoint implements AutoCloseable {
     private static void route(HttpExchange exchange, String path, Responder responder) throws IOException {
         try (exchange) {
             String method = exchange.getRequestMethod();
+            if (!method.equals("GET") && !method.equals("HEAD")) {
+                exchange.getResponseHeaders().set("Allow", String.join(", ", METHODS));
+            }
             if (!exchange.getRequestURI().getPath().equals(path)) {
                 exchange.sendResponseHeaders(404, -1);
-            } else if (!method.equals("GET") && !method.equals("HEAD")) {
-                exchange.getResponseHeaders().set("Allow", "GET, HEAD");
+            } else if (!METHODS.contains(method)) {
                 exchange.sendResponseHeaders(405, -1);
             } else {
                 responder.respond(exchange, method.equals("GET"));
