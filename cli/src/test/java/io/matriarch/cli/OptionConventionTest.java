@@ -47,9 +47,9 @@ class OptionConventionTest {
             "member",
             "adopt");
 
-    /** The commands that never guess their servers, because they maintain an ensemble or work on files. */
+    /** The commands that never guess their servers, because they maintain an ensemble, work on files or decide who leads. */
     private static final String WITHOUT_DEFAULT_SERVER =
-            "matriarch (backup|restore|recover|member .*|history|adopt|server|elect|witness"
+            "matriarch (backup|restore|recover|member .*|history|adopt|server|elect|sidecar|witness"
                     + "|ensemble (safe-to-stop|rolling-restart|transfer-leader|verify))";
 
     /** The subcommands that need no --json. A top-level command declares this with {@link Trait#NO_JSON}. */

@@ -135,6 +135,8 @@ final class CandidateStream {
                 monitor.steppedDown(request.path(), down.leadership().term(), reasonOf(down));
             }
             promise.awaitEnd();
+        } else if (event instanceof CandidacyEvent.Warning warning) {
+            monitor.warn(warning.message());
         }
     }
 

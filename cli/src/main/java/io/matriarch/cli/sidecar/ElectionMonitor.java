@@ -20,6 +20,7 @@ final class ElectionMonitor {
     private final ElectionSession session;
     private final @Nullable MetricsEndpoint metrics;
     private final MessageOutput log;
+    private final Consumer<String> warnings;
     private final Map<String, Followed> elections = new HashMap<>();
 
     private static final class Followed {
@@ -31,11 +32,16 @@ final class ElectionMonitor {
         }
     }
 
-    /** {@code log} is called on its own thread, so it may block. */
-    ElectionMonitor(ElectionSession session, @Nullable MetricsEndpoint metrics, Consumer<String> log) {
+    /** {@code log} is called on its own thread, so it may block. {@code warnings} must not block. */
+    ElectionMonitor(
+            ElectionSession session,
+            @Nullable MetricsEndpoint metrics,
+            Consumer<String> log,
+            Consumer<String> warnings) {
         this.session = session;
         this.metrics = metrics;
         this.log = new MessageOutput(log);
+        this.warnings = warnings;
     }
 
     void joined(Candidacy candidacy) {
@@ -60,6 +66,11 @@ final class ElectionMonitor {
     /** Logs the end of a service's leadership. May be called on any thread, and never blocks. */
     void steppedDown(String path, long term, String reason) {
         log.post(path + ": the local service stepped down in term " + term + ": " + reason);
+    }
+
+    /** Logs a warning of a service's candidacy. May be called on any thread, and never blocks. */
+    void warn(String warning) {
+        warnings.accept(warning);
     }
 
     private Followed follow(String path) {

@@ -2,12 +2,14 @@ package io.matriarch.cli.sidecar;
 
 import io.matriarch.admin.connection.TlsMismatchException;
 import io.matriarch.candidate.ElectionSession;
+import io.matriarch.candidate.internal.session.WarningLimiter;
 import io.matriarch.candidate.internal.znode.ProcessIdentity;
 import io.matriarch.cli.contact.AclOption;
 import io.matriarch.cli.contact.ConnectionOptions;
 import io.matriarch.cli.metrics.MetricsEndpoint;
 import io.matriarch.cli.metrics.MetricsOption;
 import io.matriarch.cli.option.TimeSpan;
+import io.matriarch.cli.terminal.MessageOutput;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -63,7 +65,7 @@ public final class SidecarCommand implements Callable<Integer> {
 
     @Mixin
     private ConnectionOptions connection =
-            new ConnectionOptions("A /CHROOT may follow.").withDefault(ConnectionOptions.LOCAL);
+            new ConnectionOptions("A /CHROOT may follow. Required unless a context names the servers.");
 
     @Option(
             names = "--listen",
@@ -107,6 +109,12 @@ public final class SidecarCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
+        String servers = connection.connectString();
+        if (servers == null) {
+            // With a default, each host could elect its own leader on its own server.
+            throw usageError("The servers are missing: add --servers HOST:PORT or --context NAME. To use the server on"
+                    + " this host, as 0.3.0 did, add --servers " + ConnectionOptions.LOCAL + ".");
+        }
         if (maxConnections < 1) {
             throw usageError("Invalid --max-connections " + maxConnections + ": expected 1 or more.");
         }
@@ -116,10 +124,12 @@ public final class SidecarCommand implements Callable<Integer> {
             throw usageError("Invalid --name '" + name + "': " + e.getMessage() + ".");
         }
         SocketAddress address = address();
-        ElectionSession session = session();
+        // The session and each candidacy report some warnings both, and repeat them on every retry.
+        WarningLimiter warnings = new WarningLimiter(new MessageOutput(this::say)::post, Runnable::run);
+        ElectionSession session = session(servers, warnings);
         SidecarServer server;
         Optional<MetricsEndpoint> exported = serveMetrics(session);
-        ElectionMonitor monitor = new ElectionMonitor(session, exported.orElse(null), this::say);
+        ElectionMonitor monitor = new ElectionMonitor(session, exported.orElse(null), this::say, warnings::report);
         try {
             Duration silence = Duration.ofMillis(sessionTimeoutMillis / 2);
             server = new SidecarServer(address, session, monitor, silence, maxConnections);
@@ -147,7 +157,7 @@ public final class SidecarCommand implements Callable<Integer> {
         }
     }
 
-    private ElectionSession session() {
+    private ElectionSession session(String servers, WarningLimiter warnings) {
         if (sessionTimeoutMillis < MIN_TIMEOUT_MILLIS) {
             throw usageError("--session-timeout is too short: it must be 1s or more");
         }
@@ -156,15 +166,15 @@ public final class SidecarCommand implements Callable<Integer> {
             return connection
                     .client()
                     .access()
-                    .apply(ElectionSession.builder(connection.connectStringOrDefault()))
+                    .apply(ElectionSession.builder(servers))
                     .sessionTimeout(Duration.ofMillis(sessionTimeoutMillis))
                     .acl(acl.entries(connection.context()))
                     .rejoinAfterDataLoss(mayRejoin)
                     .shutdownHook(false)
-                    .onWarning(this::say)
+                    .onWarning(warnings::report)
                     // A closed stream can no longer report that its znode may not be deleted, which blocks the
                     // election.
-                    .denied(why -> say(why + "; retrying"))
+                    .denied(why -> warnings.report(why + "; retrying"))
                     .start();
         } catch (IllegalArgumentException e) {
             throw usageError(String.valueOf(e.getMessage()));

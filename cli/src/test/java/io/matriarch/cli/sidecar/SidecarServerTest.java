@@ -21,6 +21,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -56,10 +59,14 @@ class SidecarServerTest {
         metrics = CommandLine.populateCommand(new MetricsOption(), "--metrics=127.0.0.1:0")
                 .serve(session, log::add)
                 .orElseThrow();
-        ElectionMonitor monitor = new ElectionMonitor(session, metrics, line -> {
-            log.add(line);
-            logWritable.join();
-        });
+        ElectionMonitor monitor = new ElectionMonitor(
+                session,
+                metrics,
+                line -> {
+                    log.add(line);
+                    logWritable.join();
+                },
+                log::add);
         server = new SidecarServer(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), session, monitor, TIMEOUT.dividedBy(2), 3);
     }
@@ -100,6 +107,18 @@ class SidecarServerTest {
     /** Completes with the clock at the time when another candidate leads. */
     private CompletableFuture<Long> successor() {
         return other.candidacy("/e").start().nextLeadership().thenApply(leadership -> clock());
+    }
+
+    @Test
+    void aWarningOfACandidacyIsLogged() throws Exception {
+        ZooKeeper client = new ZooKeeper(ensemble.connectString(), 30_000, event -> {});
+        try {
+            client.create("/closed", new byte[0], ZooDefs.Ids.READ_ACL_UNSAFE, CreateMode.PERSISTENT);
+        } finally {
+            client.close();
+        }
+        get("/lock?path=/closed");
+        await().untilAsserted(() -> assertThat(log).anyMatch(line -> line.contains("/closed")));
     }
 
     @Test
