@@ -46,7 +46,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             "  matriarch status                   check the health of an ensemble",
             "  matriarch shell ls /               read and write znodes with zkCli commands",
             "  matriarch adopt /opt/zookeeper     plan a migration from Apache ZooKeeper",
-            "  matriarch elect -- COMMAND         run a command only on the leader",
+            "  matriarch elect --path /a -- CMD   run a command only on the leader",
             "  matriarch help COMMAND             show the help for one command",
         })
 public final class Main implements Callable<Integer> {

@@ -96,7 +96,7 @@ class ElectInheritanceTest {
         Files.writeString(directory.resolve("script"), "top=$PWD\n" + script);
         try (TestEnsemble ensemble = TestEnsemble.start(1)) {
             return ProcessCommand.of("sh", "script", "sh", directory + "/bin/" + launcher)
-                    .arguments("elect", "--servers", ensemble.connectString(), "--")
+                    .arguments("elect", "--servers", ensemble.connectString(), "--path", "/inherited", "--")
                     .in(directory)
                     .withoutEnv(name -> !name.equals("PATH"))
                     .withJavaHome()

@@ -49,7 +49,7 @@ class LauncherLocaleTest {
                     trap 'rm "$text"' EXIT
                     echo ann:secret > "$text"
                     env > caller
-                    sh bin/%s elect --servers %s --auth "digest:$text" --health '[ -e health ] || env > health' -- \\
+                    sh bin/%s elect --path /a --servers %s --auth "digest:$text" --health '[ -e health ] || env > health' -- \\
                         sh -c 'env > command; printf %%s "$1" > argument' sh "@$text"
                     """.formatted(TEXT, locale, launcher, ensemble.connectString()));
         }
@@ -66,7 +66,7 @@ class LauncherLocaleTest {
                     all=$(i=1; while [ $i -lt 256 ]; do printf "\\$(printf %%o $i)"; i=$((i + 1)); done)
                     set -- "$all" '' -n '%%s\\101' -- --help "$(printf '\351\n ')" '
                     '
-                    elect="sh bin/%s elect --servers %s --"
+                    elect="sh bin/%s elect --path /a --servers %s --"
                     printf '[%%s]' "$@" > expected
                     $elect sh -c 'printf "[%%s]" "$@" > actual' sh "$@"
                     env a.b=1 $elect env "latin=$(printf '\\351')" | grep -aq '^a.b=1' || [ ! -x /bin/bash ] || exit 1
@@ -84,7 +84,7 @@ class LauncherLocaleTest {
         assumeTrue(ProcessCommand.shell(UNSHARE + "true").succeeds(), "needs PID namespaces");
         try (TestEnsemble ensemble = TestEnsemble.start(1)) {
             String output = run(7, """
-                    echo input | %s sh bin/installation elect --servers %s -- sh -c '
+                    echo input | %s sh bin/installation elect --path /a --servers %s -- sh -c '
                         cat; orphan=$(true & echo $!)
                         while [ -e /proc/$orphan ]; do sleep 0.1; done
                         trap "kill -TERM 1" USR1; trap "exit 7" TERM; kill -USR1 1
@@ -114,7 +114,7 @@ class LauncherLocaleTest {
                     mkdir -p jdk/bin
                     echo 'for s in USR1 USR2 ALRM; do kill -s $s $$; done; exec '"$JAVA_HOME"'/bin/java "$@"' > jdk/bin/java
                     chmod +x jdk/bin/java
-                    JAVA_HOME=$PWD/jdk JVMFLAGS=-Xlog:gc+safepoint+heap+os sh bin/installation elect --servers %s -- sh -c '
+                    JAVA_HOME=$PWD/jdk JVMFLAGS=-Xlog:gc+safepoint+heap+os sh bin/installation elect --path /a --servers %s -- sh -c '
                         n=4; trap "n=\\$((n + 1))" USR1 USR2 ALRM
                         for s in USR1 USR2 ALRM; do kill -s $s $$; done; exit $n' > stdout
                     """.formatted(ensemble.connectString()));

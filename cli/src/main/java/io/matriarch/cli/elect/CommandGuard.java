@@ -5,26 +5,22 @@ import io.matriarch.candidate.Witness;
 import io.matriarch.candidate.internal.ContainerLifetime;
 import io.matriarch.candidate.internal.client.ClientLogin;
 import io.matriarch.candidate.internal.will.WillExecutor;
-import io.matriarch.cli.option.CallerEnvironment;
-import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A helper shell that stops the command and its descendants if this process is killed, and then closes this process's session. The shell
  * runs {@code command-guard.sh} and reads its instructions from a pipe that only this process holds open. End of file on the pipe means
- * that this process has died. A paused or partitioned process keeps the pipe open.
+ * that this process has died. A stalled process keeps the pipe open and its session, and the shell enforces the {@link GuardDeadline}.
  */
 final class CommandGuard implements Witness {
     /** Bash is preferred, because it can close a session without any other tools. */
@@ -32,52 +28,43 @@ final class CommandGuard implements Witness {
 
     private static final Path SHELL = Path.of("/bin/sh");
 
-    /** Starts the guard in a new session, so that signals to this process group do not reach it. Not available on every system. */
-    private static final Path SETSID = Path.of("/usr/bin/setsid");
-
     /** An exit status above this value means that a signal terminated the process. */
     private static final int KILLED = 128;
 
+    private final Path program =
+            BASH.stream().filter(Files::isExecutable).findFirst().orElse(SHELL);
     private final ClientLogin login;
     private final Consumer<String> errorOutput;
     private final AtomicReference<String> lastWarning = new AtomicReference<>("");
 
-    private @Nullable Process shell;
+    private @Nullable GuardShell shell;
     private CompletableFuture<Void> gone = new CompletableFuture<>();
     private String mark = "";
     private long command;
+
+    /** The last deadline, as a request. */
+    private String deadline = "";
+
     private boolean isClosed;
 
     /** Starts the guard shell. {@code errorOutput} receives error messages, one line each. */
     CommandGuard(ClientLogin login, Consumer<String> errorOutput) {
         this.login = login;
         this.errorOutput = errorOutput;
-        var unused = start();
+        if (start() && Uptime.centiseconds().isEmpty()) {
+            errorOutput.accept(Uptime.FILE + " cannot be read: COMMAND will keep running if this process stalls");
+        }
     }
 
-    static boolean isAvailable() {
-        return Files.isExecutable(SHELL);
-    }
-
-    /** Starts a shell and sends it the current mark and process id. Returns whether it started. */
+    /** Starts a shell and sends it the state of the current run. Returns whether it started. */
     private synchronized boolean start() {
-        if (!isAvailable()) {
-            errorOutput.accept(SHELL + " not found: COMMAND will keep running if this process gets SIGKILL");
+        if (!Files.isExecutable(program)) {
+            errorOutput.accept(
+                    program + " not found: COMMAND will keep running if this process stalls or gets SIGKILL");
             return false;
         }
-        List<String> line = new ArrayList<>();
-        if (Files.isExecutable(SETSID)) {
-            line.add(SETSID.toString());
-        }
-        Path chosen = BASH.stream().filter(Files::isExecutable).findFirst().orElse(SHELL);
-        String program = script(Witness.class, "last-will.sh") + script(CommandGuard.class, "command-guard.sh");
-        line.addAll(List.of(chosen.toString(), "-c", program, "command-guard"));
         try {
-            ProcessBuilder builder = CallerEnvironment.restore(new ProcessBuilder(line))
-                    .directory(new File("/"))
-                    .redirectError(ProcessBuilder.Redirect.INHERIT);
-            builder.environment().remove("BASH_ENV"); // bash would execute that file
-            Process started = builder.start();
+            GuardShell started = GuardShell.start(program);
             shell = started;
             gone = new CompletableFuture<>();
             if (!mark.isEmpty()) {
@@ -86,11 +73,14 @@ final class CommandGuard implements Witness {
             if (command != 0) {
                 send("command " + command);
             }
-            var unused = started.onExit().thenAccept(this::ended);
+            if (!deadline.isEmpty()) {
+                var unused = request(deadline);
+            }
+            var unused = started.process().onExit().thenAccept(this::ended);
             return true;
         } catch (IOException e) {
-            errorOutput.accept("cannot start " + chosen
-                    + ", so COMMAND will keep running if this process gets SIGKILL: " + e.getMessage());
+            errorOutput.accept("cannot start " + program
+                    + ", so COMMAND will keep running if this process stalls or gets SIGKILL: " + e.getMessage());
             return false;
         }
     }
@@ -104,25 +94,11 @@ final class CommandGuard implements Witness {
             lost = gone;
             // Restart the shell only if a signal killed it. If it exited by itself, a new one would fail too.
             boolean isReplaced = process.exitValue() > KILLED && start();
-            errorOutput.accept("the guard shell, which stops COMMAND if this process gets SIGKILL, exited with status "
+            errorOutput.accept("the guard shell, which stops COMMAND if this process cannot, exited with status "
                     + process.exitValue()
                     + (isReplaced ? "; started a new guard shell" : "; COMMAND is no longer guarded"));
         }
         lost.complete(null);
-    }
-
-    private static String script(Class<?> beside, String name) {
-        try (InputStream in = beside.getResourceAsStream(name)) {
-            if (in == null) {
-                throw new IllegalStateException(name + " is missing from the class path");
-            }
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8)
-                    .lines()
-                    .filter(line -> !line.stripLeading().startsWith("#"))
-                    .collect(Collectors.joining("\n", "", "\n"));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     /** Sends the unique mark that will be in the environment of the next command and its descendants. */
@@ -137,6 +113,19 @@ final class CommandGuard implements Witness {
         send("command " + pid);
     }
 
+    /** Sends the times of {@link Uptime} at which the guard signals and kills the command. Returns the words of its report. */
+    synchronized CompletableFuture<List<String>> limit(long stopCentiseconds, long killCentiseconds, String signal) {
+        deadline = "deadline " + stopCentiseconds + " " + killCentiseconds + " " + signal;
+        return request(deadline).thenApply(report -> report.filter(words -> !words.isBlank())
+                .map(words -> List.of(words.strip().split(" ", -1)))
+                .orElse(List.of()));
+    }
+
+    /** Notifies the guard that a process has been asked to stop, so that it is not asked again. */
+    synchronized void markSignaled(long pid) {
+        send("signaled " + pid);
+    }
+
     /** Sends a signal to a process. {@code name} has no SIG prefix. */
     synchronized void signal(String name, long pid) {
         send("signal " + name + " " + pid);
@@ -146,33 +135,34 @@ final class CommandGuard implements Witness {
     synchronized void release() {
         mark = "";
         command = 0;
+        deadline = "";
         send("ended");
     }
 
-    private void send(String line) {
-        Process running = shell;
-        if (running != null) {
-            try {
-                running.getOutputStream().write((line + "\n").getBytes(StandardCharsets.UTF_8));
-                running.getOutputStream().flush();
-            } catch (IOException e) {
-                // The shell has exited. The exit handler starts a new one.
-            }
+    private synchronized void send(String line) {
+        if (shell != null) {
+            shell.send(line);
         }
+    }
+
+    private synchronized CompletableFuture<Optional<String>> request(String lines) {
+        return shell == null ? CompletableFuture.completedFuture(Optional.empty()) : shell.request(lines);
     }
 
     @Override
     public void take(LastWill will) throws IOException {
-        Process running;
-        synchronized (this) {
-            running = shell;
-            send(WillExecutor.linesFor(will, login).strip());
+        String answer;
+        try {
+            answer = request(WillExecutor.linesFor(will, login).strip()).get().orElse("the guard shell has exited");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("the guard shell did not respond");
+        } catch (ExecutionException e) {
+            throw new IOException(e);
         }
-        String answer = running == null ? null : running.inputReader().readLine();
         if (!"will".equals(answer)) {
-            String why = answer == null ? "the guard shell has exited" : answer;
-            warnOfSlowFailover(why);
-            throw new IOException(why);
+            warnOfSlowFailover(answer);
+            throw new IOException(answer);
         }
         // As PID 1, the launcher outlives this process; see libexec/environment.sh.
         ContainerLifetime.whyItEndsWithThisProcess()
@@ -206,9 +196,8 @@ final class CommandGuard implements Witness {
     /** Stops the shell. If processes of the command remain, it keeps running and kills them when this process exits. */
     synchronized void stop() {
         isClosed = true;
-        Process running = shell;
-        if (running != null && mark.isEmpty()) {
-            running.destroyForcibly();
+        if (shell != null && mark.isEmpty()) {
+            shell.process().destroyForcibly();
         } else {
             send("void");
         }

@@ -2,7 +2,6 @@ package io.matriarch.cli.elect;
 
 import io.matriarch.cli.option.ArgumentEncoding;
 import io.matriarch.cli.option.CallerEnvironment;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * Builds the process of {@code elect}'s command, with the exact bytes of its arguments and a mark that its descendants inherit. The JVM
@@ -61,6 +59,11 @@ final class CommandLauncher {
         this.descriptorOpener = opening.isEmpty() ? List.of() : inShell(opening);
     }
 
+    /** Returns why the command cannot be started now, if that is known. The JVM cannot look up a name that it cannot encode. */
+    Optional<String> obstacle() {
+        return exactCommand.equals(command) ? ProgramCheck.obstacle(command.get(0)) : Optional.empty();
+    }
+
     String newMark() {
         return Long.toString(random.nextLong(LOWEST_MARK, 10 * LOWEST_MARK));
     }
@@ -70,7 +73,7 @@ final class CommandLauncher {
                 CallerEnvironment.restore(new ProcessBuilder(command)).inheritIO();
         builder.environment().putAll(variables);
         builder.environment().merge(MARK_VARIABLE, mark, (outer, own) -> outer + " " + own);
-        if (exactCommand.equals(command) && !isExecutable(command.get(0))) {
+        if (exactCommand.equals(command) && ProgramCheck.find(command.get(0)).isEmpty()) {
             return builder; // so that the JVM reports the missing program
         }
         List<String> line = new ArrayList<>(canSetLimit ? limitSetter(mark) : List.of());
@@ -121,16 +124,6 @@ final class CommandLauncher {
         } catch (IOException e) {
             return false;
         }
-    }
-
-    private static boolean isExecutable(String program) {
-        Stream<File> candidates = program.contains("/")
-                ? Stream.of(new File(program))
-                : Stream.of(System.getenv()
-                                .getOrDefault("PATH", "/bin:/usr/bin")
-                                .split(":", -1))
-                        .map(directory -> new File(directory.isEmpty() ? "." : directory, program));
-        return candidates.anyMatch(file -> file.isFile() && file.canExecute());
     }
 
     /** The JVM cannot pass bytes that are invalid in its character set. A shell then decodes them from escapes. */

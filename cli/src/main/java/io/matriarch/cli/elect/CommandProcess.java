@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One run of {@code elect}'s command, under one leadership. The command and its descendants are stopped before this process deletes its
- * candidate znode. If this process is killed, {@link CommandGuard} stops them.
+ * candidate znode. If this process stalls or is killed, {@link CommandGuard} stops them.
  */
 final class CommandProcess {
     /** The exit status that shells use for a command that cannot be started. */
@@ -32,10 +32,18 @@ final class CommandProcess {
     /** A stop checks the lease at this interval. */
     private static final long STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+    /** The wait for the guard's report, which can be delayed by its search for processes. */
+    private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(2);
+
     private final Leadership leadership;
+    private final StopSignals.Policy policy;
     private final Duration timeAfterLoss;
     private final CommandGuard guard;
+    private final GuardDeadline deadline;
     private final Consumer<String> errorOutput;
+    private final CompletableFuture<Integer> exited;
+
+    /** Follows {@link #exited} once it is known whether the guard has caused the exit. */
     private final CompletableFuture<Integer> ended;
 
     /** Both are null if the command could not be started. */
@@ -49,38 +57,47 @@ final class CommandProcess {
      * Starts the command. A failure is reported, and counts as an exit with {@link #NOT_STARTED}.
      *
      * @param mark identifies the descendants; see {@link CommandLauncher}
-     * @param guard kills the command if this process is killed
+     * @param guard stops the command if this process cannot
      * @param errorOutput receives error messages, one line each
      */
     CommandProcess(
             ProcessBuilder builder,
             String mark,
             Leadership leadership,
+            StopSignals.Policy policy,
             CommandGuard guard,
             Consumer<String> errorOutput) {
         this.leadership = leadership;
+        this.policy = policy;
         this.timeAfterLoss = timeAfterLoss(leadership);
         this.guard = guard;
         this.errorOutput = errorOutput;
         guard.expect(mark);
+        deadline = GuardDeadline.start(leadership, guard, policy.signal(), errorOutput);
         Process process = null;
         try {
             process = builder.start();
             guard.protect(process.pid());
         } catch (IOException e) {
             errorOutput.accept("cannot start " + builder.command().get(0) + ": " + e.getMessage());
+            deadline.close();
             guard.release();
         }
         main = process == null ? null : process.toHandle();
         family = process == null ? null : new ProcessTree(process.toHandle(), mark);
-        ended = process == null
+        exited = process == null
                 ? CompletableFuture.completedFuture(NOT_STARTED)
                 : process.onExit().thenApply(Process::exitValue);
+        ended = exited.thenCompose(status -> guardReport(REPORT_TIMEOUT).thenApply(nothing -> status));
         track(FIRST_TRACKING_MILLIS);
     }
 
+    private CompletableFuture<Void> guardReport(Duration timeout) {
+        return deadline.renew().copy().completeOnTimeout(null, timeout.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
     private void track(int delayMillis) {
-        if (family != null && !ended.isDone()) {
+        if (family != null && !exited.isDone()) {
             family.remember();
             CompletableFuture.delayedExecutor(delayMillis, TimeUnit.MILLISECONDS, Runnable::run)
                     .execute(() -> track(Math.min(TRACKING_MILLIS, 2 * delayMillis)));
@@ -97,15 +114,28 @@ final class CommandProcess {
         return ended.copy();
     }
 
-    /** Returns whether {@link #stop} was called before the command exited. */
+    /** Returns whether {@link #stop} or the guard began to stop the command before it exited. */
     boolean isStopping() {
-        return isStopping;
+        return isStopping || deadline.hasInterrupted();
+    }
+
+    /** Returns whether the guard has stopped the command because this process stalled. The lease may just have been renewed. */
+    boolean isStalled() {
+        return deadline.isStalled() && deadline.hasInterrupted();
     }
 
     /** Sends a signal to the main process, if that is still running. {@code name} has no SIG prefix. */
     void signal(String name) {
-        if (main != null && !ended.isDone()) {
+        if (main != null && !exited.isDone()) {
             send(name, main);
+        }
+    }
+
+    private void sendStop(String signal, ProcessHandle process) {
+        // After a stall, the guard has signaled all processes.
+        if (!deadline.isStalled()) {
+            send(signal, process);
+            guard.markSignaled(process.pid());
         }
     }
 
@@ -124,19 +154,21 @@ final class CommandProcess {
      * <p>{@link StopSignals} chooses the processes to signal. All others get SIGTERM shortly before the SIGKILL. That comes after
      * {@code grace}, or earlier if the lease ends. Processes that a command has left behind get no longer than after a lost lease.
      */
-    boolean stop(StopSignals.Policy policy, Duration grace) throws InterruptedException {
+    boolean stop(Duration grace) throws InterruptedException {
         if (main == null || family == null) {
             return true;
         }
-        isStopping = isStopping || !ended.isDone();
+        // After a stall, this process may not have noticed yet that the command has finished by itself.
+        isStopping = isStopping || (!exited.isDone() && ProcessTree.isLiving(main));
+        guardReport(MARGIN).join();
         long shortNanos = (grace.compareTo(timeAfterLoss) < 0 ? grace : timeAfterLoss).toNanos();
         long allowedNanos = isStopping ? TimeUnit.NANOSECONDS.convert(grace) : shortNanos;
         long startNanos = System.nanoTime();
-        StopSignals signals = new StopSignals(main, family, policy, this::send);
+        StopSignals signals = new StopSignals(main, family, policy, this::sendStop);
         signals.start();
         boolean isGone = false;
         for (long leftNanos = 1; !isGone && leftNanos > 0; ) {
-            boolean hasExited = ended.isDone();
+            boolean hasExited = exited.isDone();
             long elapsedNanos = System.nanoTime() - startNanos;
             allowedNanos = leadership.isCurrent() ? allowedNanos : Math.min(allowedNanos, elapsedNanos + shortNanos);
             leftNanos = Math.min(
@@ -157,13 +189,15 @@ final class CommandProcess {
         if (!isGone) {
             kill(family);
         }
+        guardReport(REPORT_TIMEOUT).join();
+        deadline.close();
         guard.release();
-        return isGone;
+        return isGone && !deadline.hasKilled();
     }
 
     private void awaitExit(long nanos) throws InterruptedException {
         try {
-            ended.get(nanos, TimeUnit.NANOSECONDS);
+            exited.get(nanos, TimeUnit.NANOSECONDS);
         } catch (ExecutionException | TimeoutException e) {
             // The caller checks the future.
         }

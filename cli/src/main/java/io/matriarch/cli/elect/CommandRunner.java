@@ -3,6 +3,7 @@ package io.matriarch.cli.elect;
 import io.matriarch.candidate.Leadership;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -54,6 +55,11 @@ final class CommandRunner {
         lastStatus = 0;
     }
 
+    /** Returns why the command cannot be started now, if that is known. */
+    Optional<String> obstacle() {
+        return launcher.obstacle();
+    }
+
     /** Starts a run with additional variables. Returns null if the runner is closed or the leadership is drained or over. */
     synchronized @Nullable CommandProcess start(Leadership leadership, Map<String, String> variables) {
         if (isClosed || isDrained(leadership) || !leadership.isCurrent()) {
@@ -72,7 +78,7 @@ final class CommandRunner {
         builder.environment().put("MATRIARCH_FENCING_TOKEN", Long.toString(leadership.fencingToken()));
         builder.environment().putAll(variables);
         synchronized (starting) {
-            running = new CommandProcess(builder, mark, leadership, guard, errorOutput);
+            running = new CommandProcess(builder, mark, leadership, policy, guard, errorOutput);
             return running;
         }
     }
@@ -94,7 +100,7 @@ final class CommandRunner {
         boolean isInterrupted = Thread.interrupted();
         while (ending != null) {
             try {
-                if (!ending.stop(policy, grace == null ? DEFAULT_GRACE : grace)) {
+                if (!ending.stop(grace == null ? DEFAULT_GRACE : grace)) {
                     errorOutput.accept("the command did not exit after SIG" + policy.signal() + " and was killed");
                 }
                 int status = ending.ended().join();

@@ -3,6 +3,7 @@ package io.matriarch.cli.elect;
 import io.matriarch.candidate.Candidacy;
 import io.matriarch.candidate.CandidacyEvent;
 import io.matriarch.candidate.Leadership;
+import io.matriarch.candidate.internal.session.WarningLimiter;
 import io.matriarch.cli.sidecar.LeasePromise;
 import java.time.Duration;
 import java.util.Map;
@@ -21,8 +22,6 @@ import org.jspecify.annotations.Nullable;
 final class CommandSupervisor implements Consumer<CandidacyEvent> {
     /** The exit status when access is denied or no server responds; the same as for invalid arguments. */
     static final int CANNOT_JOIN = 2;
-
-    private static final Duration SAY_AGAIN = Duration.ofMinutes(1);
 
     /** The time to wait for a reconnect on exit. With a connection, the znode is deleted immediately instead of at session expiry. */
     static final int RECONNECTION_SECONDS = 3;
@@ -45,6 +44,10 @@ final class CommandSupervisor implements Consumer<CandidacyEvent> {
     private final LeasePromise reportedLease;
     private final Consumer<String> infoOutput;
     private final Consumer<String> errorOutput;
+
+    /** The session and the candidacy report some warnings both, and repeat them on every retry. */
+    private final WarningLimiter warnings;
+
     private final CompletableFuture<Integer> status = new CompletableFuture<>();
 
     /** A future, because the command may exit before {@link #setCandidacy} is called. */
@@ -63,8 +66,7 @@ final class CommandSupervisor implements Consumer<CandidacyEvent> {
 
     private boolean hasJoined;
 
-    private String lastTrouble = "";
-    private long lastTroubleNanos;
+    private volatile String lastWarning = "";
 
     /**
      * Creates the listener.
@@ -84,6 +86,7 @@ final class CommandSupervisor implements Consumer<CandidacyEvent> {
         this.reportedLease = reportedLease;
         this.infoOutput = infoOutput;
         this.errorOutput = errorOutput;
+        this.warnings = new WarningLimiter(errorOutput, Runnable::run);
     }
 
     /** Sets the candidacy that this listener belongs to. */
@@ -145,7 +148,7 @@ final class CommandSupervisor implements Consumer<CandidacyEvent> {
      */
     void denied(String why) {
         if (!hasJoined && !status.isDone()) {
-            if (!lastTrouble.startsWith(why)) {
+            if (!lastWarning.startsWith(why)) {
                 errorOutput.accept(why);
             }
             status.complete(CANNOT_JOIN);
@@ -175,8 +178,8 @@ final class CommandSupervisor implements Consumer<CandidacyEvent> {
             waitBehind(waiting.predecessor());
         } else if (event instanceof CandidacyEvent.SessionLost && !isLeaving) {
             infoOutput.accept("the session was lost; rejoining the election with a new session");
-        } else if (event instanceof CandidacyEvent.Warning warning && !status.isDone()) {
-            complain(warning.message());
+        } else if (event instanceof CandidacyEvent.Warning warning) {
+            warn(warning.message());
         } else if (event instanceof CandidacyEvent.Connected) {
             isConnected = true;
         } else if (event instanceof CandidacyEvent.Disconnected) {
@@ -185,13 +188,11 @@ final class CommandSupervisor implements Consumer<CandidacyEvent> {
         }
     }
 
-    /** Rate-limits repeated errors. The same error is reported on every retry, which can be every second. */
-    private void complain(String trouble) {
-        long now = System.nanoTime();
-        if (!trouble.equals(lastTrouble) || now - lastTroubleNanos >= SAY_AGAIN.toNanos()) {
-            errorOutput.accept(trouble);
-            lastTrouble = trouble;
-            lastTroubleNanos = now;
+    /** Reports a warning of the session or the candidacy. May be called on any thread. */
+    void warn(String warning) {
+        if (!status.isDone()) {
+            lastWarning = warning;
+            warnings.report(warning);
         }
     }
 
@@ -215,12 +216,16 @@ final class CommandSupervisor implements Consumer<CandidacyEvent> {
         CommandProcess started = runner == null ? null : runner.start(leadership, Map.of());
         running = started;
         if (started != null) {
-            var unused = started.ended().thenAccept(code -> ended(started, code));
+            var unused = started.ended().thenAccept(code -> ended(started, leadership, code));
         }
     }
 
     /** Called on any thread when the command exits, whether or not this process stopped it. */
-    private void ended(CommandProcess process, int code) {
+    private void ended(CommandProcess process, Leadership leadership, int code) {
+        if (process.isStalled() && leadership.isCurrent() && isServing(leadership) && !isLeaving) {
+            // The last renewal did not reach the guard. A leader without its command would block the election.
+            CompletableFuture<Void> unused = candidacy.thenAccept(Candidacy::resign);
+        }
         if (process.isStopping()) {
             return;
         }

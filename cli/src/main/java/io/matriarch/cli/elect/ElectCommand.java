@@ -22,6 +22,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.EnumSet;
 import java.util.Iterator;
@@ -37,6 +38,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.apache.zookeeper.common.PathUtils;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -59,7 +61,7 @@ import picocli.CommandLine.Spec;
                     + " timeout is reserved for stopping COMMAND. A voluntary stop may take as long as --grace.%n",
             "COMMAND receives MATRIARCH_TERM and MATRIARCH_FENCING_TOKEN in its environment. A downstream service can"
                     + " reject any token that is lower than the highest it has seen. Child processes of COMMAND are"
-                    + " stopped with it, even if this process gets SIGKILL. SIGHUP, SIGUSR1, SIGUSR2, SIGWINCH and"
+                    + " stopped with it, even if this process stalls or gets SIGKILL. SIGHUP, SIGUSR1, SIGUSR2, SIGWINCH and"
                     + " SIGALRM are forwarded to COMMAND.%n",
             "Exit status: that of COMMAND if it exits by itself or because this process received SIGTERM; 127 if"
                     + " COMMAND cannot be started; 143 if it never ran; 2 for invalid arguments or credentials, or if"
@@ -74,7 +76,7 @@ import picocli.CommandLine.Spec;
             "  matriarch elect --servers zk1:2181 --path /billing --http :8081      only report the leader",
             "  matriarch elect --servers zk1:2181 --path /billing --health 'test -e /data/ready' -- ./billing",
             "  matriarch elect --servers zk1:2181 --path /jobs/report --cron '0 3 * * *' -- ./report",
-            "  matriarch elect -- ./billing                  try it with an embedded server",
+            "  matriarch elect --embedded-server --path /billing -- ./billing      try it without servers",
             "%nEnvironment:",
             "The command inherits the caller's arguments, environment, directory, umask, limits, signal"
                     + " mask, ignored signals and standard streams. elect adds MATRIARCH_TERM,"
@@ -101,6 +103,8 @@ import picocli.CommandLine.Spec;
             "%nThe shorter limit after a loss of leadership (see --grace) also applies if the loss occurs"
                     + " during a stop, if the health check fails, and to processes that remain after the command"
                     + " exits.",
+            "%nIf the JVM of elect stalls, a guard shell sends the stop signal to the main process and SIGTERM to all"
+                    + " others when the lease ends. SIGKILL follows before another instance can lead.",
             "%nAs PID 1 of a container, the launcher stays as the init process. It forwards signals,"
                     + " treats SIGQUIT as a stop, reaps orphans and outlives a killed JVM.",
             "%nWith --http:",
@@ -129,8 +133,8 @@ import picocli.CommandLine.Spec;
                     + " reset the limit, and a finite hard limit prevents it. Run daemons in the foreground, and"
                     + " start elect as their user, or use setpriv.",
             "%nSIGHUP kills elect while its JVM starts, before it has joined the election. The guard shell,"
-                    + " which kills the command if elect is killed, needs"
-                    + " /bin/sh, and /proc or ps. Without /usr/bin/setsid, a SIGKILL to the whole process group kills"
+                    + " which stops the command if elect cannot, needs"
+                    + " /bin/sh, and /proc or ps. It detects a stall only on Linux, and needs bash or sleep for that. Without /usr/bin/setsid, a SIGKILL to the whole process group kills"
                     + " the guard too. If elect gets SIGKILL, a running health command is left to finish. Under an"
                     + " init process that exits with it, elect leaves no last will. After a SIGKILL, the next"
                     + " instance then leads after the session timeout.",
@@ -158,14 +162,15 @@ public final class ElectCommand implements Callable<Integer> {
 
     @Mixin
     private ConnectionOptions connection =
-            new ConnectionOptions("A /CHROOT may follow. Default: the context's, else an embedded server.");
+            new ConnectionOptions("A /CHROOT may follow. Required unless a context names the servers.");
 
     @Option(
-            names = "--path",
-            paramLabel = "PATH",
-            defaultValue = "/candidates",
-            description = "Election path." + " Default: /candidates.")
-    private String path;
+            names = "--embedded-server",
+            description = "Start a private server, to try elect. Every instance that does this leads.")
+    private boolean isEmbedded;
+
+    @Option(names = "--path", paramLabel = "PATH", description = "Required. Path of the election or job.")
+    private String path = "";
 
     @Option(
             names = "--data",
@@ -273,11 +278,21 @@ public final class ElectCommand implements Callable<Integer> {
         });
         try {
             check();
+            CommandLauncher launcher = command.isEmpty()
+                    ? null
+                    : new CommandLauncher(
+                            command, contextVariable(), stop.policy().signal(), this::say);
+            // A health check may be waiting for the program, for example until a volume is mounted.
+            Optional<String> obstacle = launcher == null || health != null ? Optional.empty() : launcher.obstacle();
+            if (obstacle.isPresent()) {
+                complain(obstacle.get());
+                return CommandProcess.NOT_STARTED;
+            }
             CompletableFuture<Integer> status;
             // A signal during the start waits until everything that it must close exists.
             synchronized (opened) {
                 Runtime.getRuntime().addShutdownHook(signalled);
-                status = cron.isPresent() ? startJob() : startElection();
+                status = cron.isPresent() ? startJob(launcher) : startElection(launcher);
             }
             return status.get();
         } catch (IOException e) {
@@ -304,6 +319,7 @@ public final class ElectCommand implements Callable<Integer> {
         if (command.isEmpty() && (http == null || cron.isPresent())) {
             throw usageError("COMMAND is missing: specify it after --");
         }
+        checkElectionIsNamed();
         if (sessionTimeoutMillis / 4 <= CommandProcess.MARGIN.toMillis()) {
             throw usageError("--session-timeout is too short: it must be 1s or more");
         }
@@ -328,6 +344,28 @@ public final class ElectCommand implements Callable<Integer> {
         }
         if (path.equals("/")) {
             throw usageError("--path: the path cannot be /; specify a path such as /billing");
+        }
+    }
+
+    /** A default would let unrelated services wait for each other, or let every instance lead. */
+    private void checkElectionIsNamed() {
+        List<String> problems = new ArrayList<>();
+        if (!has("--path")) {
+            problems.add("--path is missing: add a path that only this service uses, such as --path /billing. To share"
+                    + " the election with instances of 0.3.0 that have no --path, add --path /candidates.");
+        }
+        if (isEmbedded && connection.hasServers()) {
+            problems.add("--embedded-server cannot be combined with the servers " + connection.connectString()
+                    + ": remove --servers, and add --context none if a context names them.");
+        } else if (!isEmbedded && !connection.hasServers()) {
+            problems.add(
+                    connection.context() != null
+                            ? connection.context() + " has no matriarch.servers: add them, or use --servers."
+                            : "The servers are missing: add --servers HOST:PORT or --context NAME. To try elect"
+                                    + " without servers, add --embedded-server.");
+        }
+        if (!problems.isEmpty()) {
+            throw usageError(String.join(" ", problems));
         }
     }
 
@@ -360,7 +398,7 @@ public final class ElectCommand implements Callable<Integer> {
     }
 
     /** Prepares the command, if there is one, and returns the builder of the session that guards it. */
-    private ElectionSession.Builder prepare() {
+    private ElectionSession.Builder prepare(@Nullable CommandLauncher launcher) {
         StopSignals.Policy policy = stop.policy();
         ClientAccess access = connection.client().access();
         ElectionSession.Builder session = access.apply(ElectionSession.builder(connectString()))
@@ -368,25 +406,24 @@ public final class ElectCommand implements Callable<Integer> {
                 .acl(acl.entries(connection.context()))
                 .shutdownHook(false)
                 .rejoinAfterDataLoss(mayRejoin);
-        if (command.isEmpty()) {
+        if (launcher == null) {
             LeasePromise.disableLastWill();
             return session;
         }
         CommandGuard guard = new CommandGuard(access.login(), this::complain);
         opened.push(guard::stop);
-        CommandLauncher launcher = new CommandLauncher(command, contextVariable(), policy.signal(), this::say);
         CommandRunner prepared = new CommandRunner(launcher, guard, policy, stop.grace(), this::complain);
         runner = prepared;
         SignalForwarding.start(prepared::signal, this::complain);
         return session.witness(() -> guard);
     }
 
-    private CompletableFuture<Integer> startJob() {
+    private CompletableFuture<Integer> startJob(@Nullable CommandLauncher launcher) {
         Schedule schedule = cron.schedule();
         CompletableFuture<Integer> status = new CompletableFuture<>();
         long startNanos = System.nanoTime();
-        ElectionSession session = prepare()
-                .onWarning(this::complainUnlessAboutWill)
+        ElectionSession session = prepare(launcher)
+                .onWarning(unlessAboutWill(this::complain))
                 .denied(why -> {
                     complain(why);
                     // A later denial is retried, because the credentials have probably worked before.
@@ -428,23 +465,25 @@ public final class ElectCommand implements Callable<Integer> {
     }
 
     /** The guard reports a missing last will itself. */
-    private void complainUnlessAboutWill(String warning) {
-        if (!warning.startsWith("no last will")) {
-            complain(warning);
-        }
+    private static Consumer<String> unlessAboutWill(Consumer<String> output) {
+        return warning -> {
+            if (!warning.startsWith("no last will")) {
+                output.accept(warning);
+            }
+        };
     }
 
-    private CompletableFuture<Integer> startElection() throws IOException {
+    private CompletableFuture<Integer> startElection(@Nullable CommandLauncher launcher) throws IOException {
         ExecutorService listeners = Executors.newSingleThreadExecutor(task -> {
             Thread thread = new Thread(task, "service");
             thread.setDaemon(true);
             return thread;
         });
         CommandSupervisor.Options options = stop.supervision();
-        ElectionSession.Builder builder = prepare();
+        ElectionSession.Builder builder = prepare(launcher);
         LeasePromise reportedLease = new LeasePromise();
         CommandSupervisor service = new CommandSupervisor(options, runner, reportedLease, this::say, this::complain);
-        ElectionSession session = builder.onWarning(what -> {}) // the candidacy reports the same errors
+        ElectionSession session = builder.onWarning(unlessAboutWill(service::warn))
                 .denied(why -> listeners.execute(() -> service.denied(why)))
                 .start();
         opened.push(session::close);
@@ -521,12 +560,9 @@ public final class ElectCommand implements Callable<Integer> {
             say("joining the election at " + path + " on " + named);
             return named;
         }
-        if (connection.context() != null) {
-            throw usageError(connection.context() + " has no matriarch.servers: add them, or use --servers");
-        }
         TestEnsemble own = TestEnsemble.start(1);
         opened.push(own::close);
-        complain("no --servers: using an embedded server, so every instance that is started like this one leads. Use"
+        complain("using an embedded server, so every instance that is started like this one leads. Use"
                 + " it only to try elect. Other instances can join this one with --servers "
                 + own.connectString() + " --path " + path);
         return own.connectString();

@@ -94,7 +94,7 @@ public final class LeaderCommand implements Callable<Integer> {
 
     @Mixin
     private PathArgument pathArgument =
-            new PathArgument("Path of an election or job, or a parent path to search. Default: /candidates.");
+            new PathArgument("Required. Path of an election or job, or a parent path to search, such as /.");
 
     private String path = "";
 
@@ -114,7 +114,7 @@ public final class LeaderCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        path = Objects.requireNonNullElse(pathArgument.value(), "/candidates");
+        path = pathArgument.required();
         LeaderSession.validate(spec, path, timeoutMillis);
         CandidateQueueReport report =
                 new CandidateQueueReport(path, spec.commandLine().getOut(), isJson);

@@ -81,7 +81,7 @@ final class ProcessTree {
     }
 
     /** A zombie process counts as exited, because its parent may never reap it. */
-    private static boolean isLiving(ProcessHandle one) {
+    static boolean isLiving(ProcessHandle one) {
         String state = ProcFiles.read(one, "stat");
         return one.isAlive() && !state.startsWith(" Z", state.lastIndexOf(')') + 1);
     }

@@ -54,11 +54,17 @@ class ElectHttpLeaseTest {
                 .settings(config -> config.sessionTimeouts(8000, 8000))
                 .start()) {
             RunningElect sidecar = new RunningElect(
-                    List.of("--servers", slow.connectString(), "--session-timeout", "1s", "--http", "127.0.0.1:0"), "");
+                    List.of(
+                            "--servers",
+                            slow.connectString(),
+                            "--path=/slow",
+                            "--session-timeout=1s",
+                            "--http=127.0.0.1:0"),
+                    "");
             try {
                 String port = sidecar.await("on port (\\d+)").group(1);
                 sidecar.await("leading in term");
-                assertLeaseIsKept(slow, "/candidates", port, () -> sidecar.signal("TERM"));
+                assertLeaseIsKept(slow, "/slow", port, () -> sidecar.signal("TERM"));
             } finally {
                 sidecar.kill();
             }

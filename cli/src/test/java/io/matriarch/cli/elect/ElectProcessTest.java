@@ -106,8 +106,8 @@ class ElectProcessTest {
     @Test
     void serverSilent_commandIsEndedByTheLeaseAlone() throws Exception {
         try (TestEnsemble own = TestEnsemble.start(1)) {
-            RunningElect only =
-                    new RunningElect(List.of("--servers", own.connectString(), "--session-timeout", "4s"), POLITE);
+            RunningElect only = new RunningElect(
+                    List.of("--servers", own.connectString(), "--path=/silent", "--session-timeout=4s"), POLITE);
             elects.add(only);
             only.await("^runs");
             own.kill(1);
@@ -160,8 +160,8 @@ class ElectProcessTest {
     @Test
     void terminatedWhileNoServerIsThere_doesNotWaitForOne() throws Exception {
         try (TestEnsemble own = TestEnsemble.start(1)) {
-            RunningElect only =
-                    new RunningElect(List.of("--servers", own.connectString(), "--session-timeout", "10m"), POLITE);
+            RunningElect only = new RunningElect(
+                    List.of("--servers", own.connectString(), "--path=/alone", "--session-timeout=10m"), POLITE);
             elects.add(only);
             only.await("^runs");
             own.kill(1);
@@ -270,6 +270,9 @@ class ElectProcessTest {
         assertThat(get(firstPort).statusCode()).isEqualTo(200);
         assertThat(get(firstPort).body()).contains("\"leads\":true", "\"data\":\"10.0.0.1:80\"", "\"fencingToken\":\"");
         assertThat(get(secondPort).statusCode()).isEqualTo(503);
+        // HAProxy checks with OPTIONS by default.
+        assertThat(send("OPTIONS", firstPort).statusCode()).isEqualTo(200);
+        assertThat(send("OPTIONS", secondPort).statusCode()).isEqualTo(503);
         assertThat(get(secondPort).body()).contains("\"leads\":false", "\"data\":\"10.0.0.1:80\"");
         first.process().destroy();
         second.await("leading in term");
@@ -278,19 +281,30 @@ class ElectProcessTest {
     }
 
     private static HttpResponse<String> get(int port) throws IOException, InterruptedException {
+        return send("GET", port);
+    }
+
+    private static HttpResponse<String> send(String method, int port) throws IOException, InterruptedException {
         return HttpClient.newHttpClient()
                 .send(
                         HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/leader"))
+                                .method(method, HttpRequest.BodyPublishers.noBody())
                                 .build(),
                         HttpResponse.BodyHandlers.ofString());
     }
 
     @Test
-    void withoutServers_saysThatItRunsItsOwn() throws Exception {
-        RunningElect only = new RunningElect(List.of(), "exit 0");
-        elects.add(only);
-        only.await("no --servers: using an embedded server");
-        assertThat(only.status()).isZero();
+    void warningOfTheSession_isReported_althoughTheCandidacyJoinsLater() throws Exception {
+        try (TestEnsemble capped = TestEnsemble.builder()
+                .servers(1)
+                .settings(config -> config.sessionTimeouts(8000, 8000))
+                .start()) {
+            List<String> options =
+                    List.of("--servers", capped.connectString(), "--path=/capped", "--session-timeout=2m");
+            RunningElect only = new RunningElect(with(options, "--http=127.0.0.1:0", "--metrics=127.0.0.1:0"), POLITE);
+            elects.add(only);
+            only.await("maxSessionTimeout");
+        }
     }
 
     @Test

@@ -160,9 +160,10 @@ class ElectSignalsTest {
 
     @Test
     void theEmbeddedServerIsReportedDespiteQuiet() throws Exception {
-        RunningElect only = new RunningElect(List.of("--quiet"), "echo runs");
+        RunningElect only = new RunningElect(List.of("--quiet", "--embedded-server", "--path=/trial"), "echo runs");
         try {
             assertThat(only.await("every instance|^runs$").group()).isEqualTo("every instance");
+            assertThat(only.status()).isZero();
         } finally {
             only.kill();
         }
