@@ -6,12 +6,20 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
 import org.apache.zookeeper.Op;
 
 /** An acquired lock or permit: one leadership of one candidate. Thread-safe. */
 public final class LockGrant implements AutoCloseable {
-    private final Candidate candidate;
+    /**
+     * The znode of a lock, or its place among the {@link LocalLocks}.
+     *
+     * @param whenLost completes when the leadership has ended
+     * @param release waits for the servers
+     * @param releaseAsync does not wait
+     */
+    record Holder(CompletableFuture<Void> whenLost, Runnable release, Runnable releaseAsync) {}
+
+    private final Holder holder;
     private final Leadership leadership;
 
     private final Executor userThreads;
@@ -22,15 +30,19 @@ public final class LockGrant implements AutoCloseable {
     private volatile boolean isClosed;
 
     LockGrant(Candidate candidate, Leadership leadership, Executor userThreads) {
-        this(candidate, leadership, userThreads, new AtomicInteger(1));
+        this(new Holder(candidate.whenSteppedDown(), candidate::close, candidate::closeAsync), leadership, userThreads);
     }
 
-    private LockGrant(Candidate candidate, Leadership leadership, Executor userThreads, AtomicInteger holders) {
-        this.candidate = candidate;
+    LockGrant(Holder holder, Leadership leadership, Executor userThreads) {
+        this(holder, leadership, userThreads, new AtomicInteger(1));
+    }
+
+    private LockGrant(Holder holder, Leadership leadership, Executor userThreads, AtomicInteger holders) {
+        this.holder = holder;
         this.leadership = leadership;
         this.userThreads = userThreads;
         this.holders = holders;
-        CompletableFuture<Void> unused = candidate.whenSteppedDown().thenRun(() -> {
+        CompletableFuture<Void> unused = holder.whenLost().thenRun(() -> {
             if (!isClosed) {
                 released.complete(null);
             }
@@ -44,7 +56,7 @@ public final class LockGrant implements AutoCloseable {
                 return Optional.empty();
             }
             holders.incrementAndGet();
-            return Optional.of(new LockGrant(candidate, leadership, userThreads, holders));
+            return Optional.of(new LockGrant(holder, leadership, userThreads, holders));
         }
     }
 
@@ -72,24 +84,22 @@ public final class LockGrant implements AutoCloseable {
     /** Releases the lock. */
     @Override
     public void close() {
-        release(Candidate::close);
+        release(holder.release());
     }
 
     /** Releases the lock without waiting for the servers, for a call that was interrupted or has failed. */
     void undo() {
-        release(last -> {
-            CompletableFuture<Void> unused = last.closeAsync();
-        });
+        release(holder.releaseAsync());
     }
 
-    private void release(Consumer<Candidate> leave) {
+    private void release(Runnable leave) {
         boolean isLast;
         synchronized (holders) {
             isLast = (isClosed ? holders.get() : holders.decrementAndGet()) == 0;
             isClosed = true;
         }
         if (isLast) {
-            leave.accept(candidate);
+            leave.run();
         }
         released.complete(null);
     }
