@@ -87,7 +87,7 @@ abstract class TransactionFixture extends ApplicationFixture {
             new JdbcTemplate(source).update("INSERT INTO entry VALUES (?)", name);
         }
 
-        @LeaderOnly
+        @LeaderOnly(returnIfSkipped = true)
         @Transactional
         public void lead(String name, Runnable beforeCommit) {
             insert(name);
