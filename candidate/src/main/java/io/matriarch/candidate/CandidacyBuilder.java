@@ -1,5 +1,6 @@
 package io.matriarch.candidate;
 
+import io.matriarch.candidate.internal.concurrent.KeepAlive;
 import io.matriarch.candidate.internal.concurrent.ShutdownHook;
 import io.matriarch.candidate.internal.election.Candidate;
 import io.matriarch.candidate.internal.election.CandidateOptions;
@@ -271,6 +272,9 @@ public final class CandidacyBuilder {
         Candidacy candidacy = sharedSession != null && ownSession == null
                 ? new Candidacy(sharedSession, options.start(sharedSession.delegate()))
                 : startOnOwnSession();
+        if (options.hasTask()) {
+            KeepAlive.until(candidacy.whenClosed());
+        }
         boolean isDefault = (options.hasTask() || options.hasListener())
                 && (sharedSession == null || sharedSession.hasShutdownHook());
         if (Objects.requireNonNullElse(hasShutdownHook, isDefault)) {
