@@ -10,6 +10,7 @@ import io.matriarch.candidate.internal.group.BarrierParty;
 import io.matriarch.candidate.internal.group.GroupMembership;
 import io.matriarch.candidate.internal.job.JobInstance;
 import io.matriarch.candidate.internal.job.JobRequests;
+import io.matriarch.candidate.internal.lock.LocalLocks;
 import io.matriarch.candidate.internal.lock.OrderedLocks;
 import io.matriarch.candidate.internal.lock.Permits;
 import io.matriarch.candidate.internal.lock.QueuedLock;
@@ -70,7 +71,11 @@ public final class ElectionSession implements AutoCloseable {
         session = new ManagedSession(
                 client, builder.acl, builder.onWarning, builder.denied, builder.mayRejoin, builder.recheckInterval);
         will = builder.witness.keeper(session, client, connected -> client.willOf(connected, session.addresses()));
-        session.start(will, will::close);
+        if (client.connectString().equals(LocalLocks.NO_SERVERS)) {
+            LocalLocks.of(session).enable();
+        } else {
+            session.start(will, will::close);
+        }
     }
 
     /**
@@ -84,6 +89,7 @@ public final class ElectionSession implements AutoCloseable {
 
     /** Returns a builder for a candidacy in the election under {@code path}. */
     public CandidacyBuilder candidacy(String path) {
+        requireServers();
         return new CandidacyBuilder(null, this, path);
     }
 
@@ -149,12 +155,12 @@ public final class ElectionSession implements AutoCloseable {
 
     /** Returns a shared counter. */
     public Counter counter(String path) {
-        return new Counter(new SharedCounter(session, Limits.recipePath(path)));
+        return new Counter(new SharedCounter(online(), Limits.recipePath(path)));
     }
 
     /** Returns the group whose members are the children of {@code path}. */
     public Group group(String path) {
-        return new Group(this, new GroupMembership(session, path));
+        return new Group(this, new GroupMembership(online(), path));
     }
 
     /**
@@ -163,22 +169,22 @@ public final class ElectionSession implements AutoCloseable {
      * @throws IllegalArgumentException if the content does not fit into a request
      */
     public KeptZnode keep(String path, byte[] content) {
-        return new KeptZnode(ZnodeKeeper.start(session, Limits.recipePath(path), content));
+        return new KeptZnode(ZnodeKeeper.start(online(), Limits.recipePath(path), content));
     }
 
     /** Returns a work queue. */
     public WorkQueue queue(String path) {
-        return new WorkQueue(new PersistentQueue(session, Limits.recipePath(path)));
+        return new WorkQueue(new PersistentQueue(online(), Limits.recipePath(path)));
     }
 
     /** Returns a service registry that is compatible with Curator's x-discovery. Requires jackson-databind. */
     public ServiceDirectory services(String path) {
-        return new ServiceDirectory(new ServiceRegistry(session, Limits.recipePath(path)));
+        return new ServiceDirectory(new ServiceRegistry(online(), Limits.recipePath(path)));
     }
 
     /** Returns one party of a barrier for {@code parties} processes. */
     public Barrier barrier(String path, int parties) {
-        return new Barrier(new BarrierParty(session, Limits.recipePath(path), parties));
+        return new Barrier(new BarrierParty(online(), Limits.recipePath(path), parties));
     }
 
     /**
@@ -189,7 +195,7 @@ public final class ElectionSession implements AutoCloseable {
      */
     public ContentWatch watchContent(String path, Consumer<Optional<byte[]>> listener) {
         return new ContentWatch(
-                ContentCache.start(session, Limits.recipePath(path), Objects.requireNonNull(listener, "listener")));
+                ContentCache.start(online(), Limits.recipePath(path), Objects.requireNonNull(listener, "listener")));
     }
 
     /**
@@ -198,7 +204,8 @@ public final class ElectionSession implements AutoCloseable {
      * @throws IllegalStateException if ZooKeeper's client is older than 3.6, or the session is closed
      */
     public TreeWatch watchTree(String path, Consumer<TreeEvent> listener) {
-        return new TreeWatch(TreeCache.start(session, Limits.path(path), Objects.requireNonNull(listener, "listener")));
+        return new TreeWatch(
+                TreeCache.start(online(), Limits.path(path), Objects.requireNonNull(listener, "listener")));
     }
 
     /**
@@ -211,7 +218,7 @@ public final class ElectionSession implements AutoCloseable {
 
     /** As {@link #share(String, Collection, Shares.Work)}, with options. */
     public Shares.Builder share(String path, Collection<String> parts) {
-        return new Shares.Builder(session, Limits.recipePath(path), parts, hasShutdownHook());
+        return new Shares.Builder(online(), Limits.recipePath(path), parts, hasShutdownHook());
     }
 
     /** Takes part in a job that runs once for each scheduled time, on one instance. All instances must pass the same schedule. */
@@ -222,7 +229,7 @@ public final class ElectionSession implements AutoCloseable {
 
     /** As {@link #job(String, Schedule, ScheduledJob.Work)}, with options and with the fencing token for each run. */
     public ScheduledJob.Builder job(String path, Schedule schedule) {
-        return new ScheduledJob.Builder(session, Limits.recipePath(path), Objects.requireNonNull(schedule, "schedule"))
+        return new ScheduledJob.Builder(online(), Limits.recipePath(path), Objects.requireNonNull(schedule, "schedule"))
                 .shutdownHook(hasShutdownHook());
     }
 
@@ -233,26 +240,27 @@ public final class ElectionSession implements AutoCloseable {
      * @throws IllegalStateException if the servers reject the request, the history is invalid or the session is closed
      */
     public List<JobRun> jobRuns(String path) throws InterruptedException {
-        return JobInstance.runsOf(session, Limits.recipePath(path));
+        return JobInstance.runsOf(online(), Limits.recipePath(path));
     }
 
     /** As {@link ScheduledJob#runNow}, without taking part in the job. Throws IllegalStateException if there is no job at {@code path}. */
     public boolean runJobNow(String path) throws InterruptedException {
-        return JobRequests.ofExisting(session, Limits.recipePath(path)).runNow();
+        return JobRequests.ofExisting(online(), Limits.recipePath(path)).runNow();
     }
 
     /** As {@link ScheduledJob#pause}, without taking part in the job. Throws IllegalStateException if there is no job at {@code path}. */
     public void pauseJob(String path) throws InterruptedException {
-        JobRequests.ofExisting(session, Limits.recipePath(path)).pause();
+        JobRequests.ofExisting(online(), Limits.recipePath(path)).pause();
     }
 
     /** As {@link ScheduledJob#resume}, without taking part in the job. Throws IllegalStateException if there is no job at {@code path}. */
     public void resumeJob(String path) throws InterruptedException {
-        JobRequests.ofExisting(session, Limits.recipePath(path)).resume();
+        JobRequests.ofExisting(online(), Limits.recipePath(path)).resume();
     }
 
     /** Returns a builder for a follower of the election under {@code path}. */
     public ElectionFollower.Builder follow(String path) {
+        requireServers();
         return new ElectionFollower.Builder(this, path);
     }
 
@@ -277,6 +285,19 @@ public final class ElectionSession implements AutoCloseable {
     @Override
     public void close() {
         session.close();
+    }
+
+    /** Returns the session for a recipe that needs servers. */
+    private ManagedSession online() {
+        requireServers();
+        return session;
+    }
+
+    private void requireServers() {
+        if (LocalLocks.of(session).isEnabled()) {
+            throw new IllegalStateException("Cannot use this recipe: without servers, the session has only locks and"
+                    + " semaphores. Set matriarch.candidate.servers. A test can start servers with matriarch-testkit.");
+        }
     }
 
     boolean hasShutdownHook() {
