@@ -2,7 +2,6 @@ package io.matriarch.spring;
 
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.SmartLifecycle;
@@ -21,19 +20,9 @@ interface BrokerContainer {
         return Optional.empty();
     }
 
-    /** Passes the messages of the {@link #durableSubscription} through {@code progress}. */
-    default void skipHandledMessages(SubscriptionProgress progress) {}
-
-    /**
-     * Makes the broker treat this container as the same consumer as that of the former leader, so that it need not wait for a dead one.
-     *
-     * @param ids turns a description of what is consumed into an ID that is equal on all instances, and unique in this one
-     */
-    default void replaceFormerLeader(UnaryOperator<String> ids) {}
-
-    /** Whether the broker has stopped the container, because a former leader has joined with the same ID. */
-    default boolean wasReplaced() {
-        return false;
+    /** Describes why the broker would drop messages while this container is stopped, with the fix. */
+    default Optional<String> whyMessagesAreDropped() {
+        return Optional.empty();
     }
 
     /**

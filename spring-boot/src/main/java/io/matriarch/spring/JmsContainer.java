@@ -1,8 +1,7 @@
 package io.matriarch.spring;
 
-import jakarta.jms.JMSException;
-import jakarta.jms.Message;
-import jakarta.jms.MessageListener;
+import jakarta.jms.Destination;
+import jakarta.jms.Queue;
 import jakarta.jms.Session;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,7 +17,6 @@ import org.springframework.jms.config.JmsListenerEndpointRegistry;
 import org.springframework.jms.connection.CachingConnectionFactory;
 import org.springframework.jms.listener.AbstractMessageListenerContainer;
 import org.springframework.jms.listener.DefaultMessageListenerContainer;
-import org.springframework.jms.listener.SessionAwareMessageListener;
 import org.springframework.jms.listener.SimpleMessageListenerContainer;
 
 /** A container of Spring JMS. An exception from its listener rolls back or recovers the session. */
@@ -60,30 +58,23 @@ record JmsContainer(AbstractMessageListenerContainer lifecycle) implements Broke
                 .flatMap(owner -> fields(owner, CLIENT_ID_FIELDS))
                 .findFirst()
                 .orElse("");
-        String topic = Objects.toString(lifecycle.getDestinationName(), String.valueOf(lifecycle.getDestination()));
-        return Optional.of(new DurableSubscription(topic, clientId + ":" + lifecycle.getSubscriptionName()));
+        String identity = "client ID '" + clientId + "' and name '" + lifecycle.getSubscriptionName() + "'";
+        return Optional.of(new DurableSubscription(destination(), identity));
     }
 
     @Override
-    public void skipHandledMessages(SubscriptionProgress progress) {
-        lifecycle.setupMessageListener(new SkippingListener(Objects.requireNonNull(listener()), progress));
+    public Optional<String> whyMessagesAreDropped() {
+        Destination resolved = lifecycle.getDestination();
+        boolean isTopic = resolved == null ? lifecycle.isPubSubDomain() : !(resolved instanceof Queue);
+        return isTopic && !lifecycle.isSubscriptionDurable()
+                ? Optional.of("its subscription of the topic " + destination()
+                        + " is not durable, so each handover would lose messages. Set spring.jms.subscription-durable=true,"
+                        + " and the same spring.jms.client-id on all instances.")
+                : Optional.empty();
     }
 
-    /** {@link ListenerMethods} finds the guarded method through the field {@code delegate}. */
-    private record SkippingListener(Object delegate, SubscriptionProgress progress)
-            implements SessionAwareMessageListener<Message> {
-        @Override
-        @SuppressWarnings("unchecked") // as the container calls it
-        public void onMessage(Message message, Session session) throws JMSException {
-            if (!progress.wasHandled(message.getJMSMessageID(), message.getJMSTimestamp())) {
-                if (delegate instanceof SessionAwareMessageListener<?> aware) {
-                    ((SessionAwareMessageListener<Message>) aware).onMessage(message, session);
-                } else {
-                    ((MessageListener) delegate).onMessage(message);
-                }
-            }
-            progress.handled(message.getJMSMessageID(), message.getJMSTimestamp());
-        }
+    private String destination() {
+        return Objects.toString(lifecycle.getDestinationName(), String.valueOf(lifecycle.getDestination()));
     }
 
     /** Returns the container's connection factory, and those that it wraps. */

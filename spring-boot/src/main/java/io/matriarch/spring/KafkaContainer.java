@@ -2,51 +2,29 @@ package io.matriarch.spring;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
-import java.util.function.UnaryOperator;
+import java.util.UUID;
 import org.aopalliance.intercept.MethodInterceptor;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.beans.factory.ListableBeanFactory;
-import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
 import org.springframework.kafka.core.ConsumerFactory;
-import org.springframework.kafka.event.ConsumerStoppedEvent;
 import org.springframework.kafka.listener.AbstractMessageListenerContainer;
 import org.springframework.kafka.listener.ContainerProperties;
 
 /** A container of Spring Kafka. */
 record KafkaContainer(AbstractMessageListenerContainer<?, ?> lifecycle) implements BrokerContainer {
-    /** Kafka's default until 3.0. It limits the wait for a former leader with another ID, for example after a change of topics. */
+    /** Kafka's default until 3.0. The next leader waits this long for the partitions of one that has crashed. */
     private static final String SESSION_TIMEOUT_MILLIS = "10000";
 
-    /** With any of these, the application has chosen how Kafka detects a dead consumer. */
-    private static final List<String> MEMBERSHIP_KEYS =
-            List.of("group.instance.id", "session.timeout.ms", "heartbeat.interval.ms");
+    private static final String INSTANCE_ID = "group.instance.id";
 
-    /** Notes that Kafka has fenced a consumer, which Spring reports only as an event. */
-    private static final class FencingWatch implements ApplicationEventPublisher {
-        private final @Nullable ApplicationEventPublisher next;
-        private volatile boolean wasFenced;
-
-        FencingWatch(@Nullable ApplicationEventPublisher next) {
-            this.next = next;
-        }
-
-        @Override
-        public void publishEvent(Object event) {
-            if (event instanceof ConsumerStoppedEvent stopped
-                    && stopped.getReason() == ConsumerStoppedEvent.Reason.FENCED) {
-                wasFenced = true;
-            }
-            if (next != null) {
-                next.publishEvent(event);
-            }
-        }
-    }
+    /** Separates the application's {@code group.instance.id} from the part that is new for each start. */
+    private static final String START_MARKER = "-matriarch-";
 
     /** Stops the consumer without a commit. An exception would reach the error handlers, which skip or dead-letter the record. */
     static final class RecordRefusedError extends Error {
@@ -88,57 +66,50 @@ record KafkaContainer(AbstractMessageListenerContainer<?, ?> lifecycle) implemen
         Properties consumer =
                 (Properties) properties.getKafkaConsumerProperties().clone(); // shared with the factory
         consumer.setProperty("enable.auto.commit", "false");
+        // With Kafka's new protocol, the broker has the timeout, and the client rejects the setting.
+        if (!"consumer".equalsIgnoreCase(setting("group.protocol"))
+                && setting("session.timeout.ms") == null
+                && setting("heartbeat.interval.ms") == null
+                && factorySettings().isPresent()) {
+            consumer.setProperty("session.timeout.ms", SESSION_TIMEOUT_MILLIS);
+        }
         properties.setKafkaConsumerProperties(consumer);
     }
 
-    /** In the classic protocol, a consumer with the same {@code group.instance.id} replaces the former one at once, and fences it. */
+    /**
+     * Never lets two leaderships have the same {@code group.instance.id}. The second would inherit the assignment of the first, and miss a
+     * partition that was added in between. Kafka's new protocol would stop it for good. A container cannot unset its factory's ID.
+     */
     @Override
-    public void replaceFormerLeader(UnaryOperator<String> ids) {
-        ContainerProperties properties = lifecycle.getContainerProperties();
-        if (properties.getTopicPartitions() != null) {
-            return; // no member of a group
+    public void prepare() {
+        String id = setting(INSTANCE_ID);
+        if (id != null) {
+            String configured = id.split(START_MARKER + "[0-9a-f-]{36}$", -1)[0];
+            lifecycle
+                    .getContainerProperties()
+                    .getKafkaConsumerProperties()
+                    .setProperty(INSTANCE_ID, configured + START_MARKER + UUID.randomUUID());
         }
-        boolean isClassic = !"consumer"
-                .equalsIgnoreCase(setting("group.protocol")); // the new protocol rejects an ID that is in use
-        if (!isClassic || MEMBERSHIP_KEYS.stream().anyMatch(key -> setting(key) != null)) {
-            LogFactory.getLog(KafkaContainer.class)
-                    .info(
-                            "The group " + lifecycle.getGroupId()
-                                    + " keeps its own membership settings. After a crash, the next"
-                                    + " leader waits for Kafka's session timeout, unless all instances have the same group.instance.id.");
-            return;
-        }
-        String consumed =
-                lifecycle.getGroupId() + Arrays.toString(properties.getTopics()) + properties.getTopicPattern();
-        properties.getKafkaConsumerProperties().setProperty("group.instance.id", "matriarch-" + ids.apply(consumed));
-        properties.getKafkaConsumerProperties().setProperty("session.timeout.ms", SESSION_TIMEOUT_MILLIS);
-        lifecycle.setApplicationEventPublisher(new FencingWatch(lifecycle.getApplicationEventPublisher()));
     }
 
     private @Nullable String setting(String key) {
         Properties overrides = lifecycle.getContainerProperties().getKafkaConsumerProperties();
         Object value = overrides.containsKey(key) ? overrides.get(key) : overrides.getProperty(key);
+        return Optional.ofNullable(value)
+                .or(() -> factorySettings().map(settings -> settings.get(key)))
+                .map(Object::toString)
+                .orElse(null);
+    }
+
+    /** Empty if the application's own factory does not disclose its settings. */
+    private Optional<Map<String, Object>> factorySettings() {
         try {
-            if (value == null
-                    && new DirectFieldAccessor(lifecycle).getPropertyValue("consumerFactory")
-                            instanceof ConsumerFactory<?, ?> factory) {
-                value = factory.getConfigurationProperties().get(key);
-            }
+            return new DirectFieldAccessor(lifecycle).getPropertyValue("consumerFactory")
+                            instanceof ConsumerFactory<?, ?> factory
+                    ? Optional.of(factory.getConfigurationProperties())
+                    : Optional.empty();
         } catch (UnsupportedOperationException e) {
-            return "unknown"; // the application's own factory may set anything
-        }
-        return value == null ? null : value.toString();
-    }
-
-    @Override
-    public boolean wasReplaced() {
-        return lifecycle.getApplicationEventPublisher() instanceof FencingWatch watch && watch.wasFenced;
-    }
-
-    @Override
-    public void prepare() {
-        if (lifecycle.getApplicationEventPublisher() instanceof FencingWatch watch) {
-            watch.wasFenced = false;
+            return Optional.empty();
         }
     }
 }

@@ -5,7 +5,6 @@ import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import java.util.function.UnaryOperator;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -30,15 +29,15 @@ final class LeaderContainer {
     private volatile @Nullable Leadership served;
 
     /** Null unless the container has a durable subscription. */
-    private final @Nullable SubscriptionProgress progress;
+    private final @Nullable SubscriptionCheck subscription;
 
     LeaderContainer(
             BrokerContainer container,
             Method method,
             Election election,
-            @Nullable SubscriptionProgress progress,
+            @Nullable SubscriptionCheck subscription,
             BooleanSupplier isRegistered) {
-        this.progress = progress;
+        this.subscription = subscription;
         this.container = container;
         this.method = method;
         this.election = election;
@@ -47,12 +46,18 @@ final class LeaderContainer {
         this.isWanted = isAutoStartup;
     }
 
-    void takeOver(MethodInterceptor gate, UnaryOperator<String> ids) {
-        container.configure(gate, election.drainTimeout());
-        container.replaceFormerLeader(ids);
-        if (progress != null) {
-            container.skipHandledMessages(progress);
+    /** @throws IllegalStateException if a handover would lose messages */
+    void checkSubscription() {
+        container.whyMessagesAreDropped().ifPresent(problem -> {
+            throw AnnotatedMethods.invalid(LeaderOnly.class, method, problem, null);
+        });
+        if (subscription != null) {
+            subscription.atStartup();
         }
+    }
+
+    void takeOver(MethodInterceptor gate) {
+        container.configure(gate, election.drainTimeout());
         if (!container.lifecycle().isRunning()) {
             container.stop(election.drainTimeout()); // the settings apply when it is initialized again
         }
@@ -70,9 +75,8 @@ final class LeaderContainer {
         return served == null;
     }
 
-    /** Whether a successor would find the last message of this container's durable subscription, if it has one. */
     boolean hasStoredProgress() {
-        return progress == null || isStopped();
+        return true;
     }
 
     boolean mustStop() {
@@ -98,32 +102,22 @@ final class LeaderContainer {
                 Monitors.poll(election::isClosed, System.nanoTime() + RETRY_INTERVAL.toNanos());
             }
         }
-        if (progress != null) {
-            progress.close();
-        }
     }
 
     /** Also stops a container that other code has started on a follower. */
     private void reconcile() {
-        boolean wasReplaced = !isStopped() && container.wasReplaced();
-        if (isServing() && !wasReplaced) {
-            if (progress != null) {
-                progress.publishIfDue();
-            }
+        if (isServing()) {
             return;
         }
         boolean isRunning = container.lifecycle().isRunning();
         if (isRunning || !isStopped()) {
-            isWanted = isRunning || isAutoStartup || wasReplaced;
+            isWanted = isRunning || isAutoStartup;
             container.stop(election.drainTimeout());
-            if (progress != null) {
-                progress.publish();
-            }
         }
         served = election.admission(Election.Work.NEW);
         if (!isStopped() && isRegistered.getAsBoolean()) {
-            if (progress != null) {
-                progress.refresh();
+            if (subscription != null) {
+                subscription.beforeConsuming();
             }
             container.prepare();
             if (isWanted) {

@@ -1,6 +1,5 @@
 package io.matriarch.spring;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -8,19 +7,27 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.beans.factory.config.SingletonBeanRegistry;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.util.ClassUtils;
 
-/** Finds the listener containers of {@link LeaderOnly} methods, and takes them over before Spring starts them. */
+/**
+ * Finds the listener containers of {@link LeaderOnly} methods, and takes them over before Spring starts them. Fails the startup if
+ * a listener could lose messages.
+ */
 final class ListenerContainers implements SmartLifecycle {
     /** Limits how long a refused message waits for its container to stop. */
     private static final Duration STOPPING_TIMEOUT = Duration.ofSeconds(5);
+
+    private static final String UNMANAGED = "it has no listener container that the starter can stop on a follower."
+            + " Use a standard container for JMS, a Kafka consumer group or a RabbitMQ queue, as a bean or with"
+            + " @EnableJms, @EnableKafka or @EnableRabbit. For any other container, remove @LeaderOnly, turn off its"
+            + " automatic start, and start and stop it on CandidacyEvent.Leading and CandidacyEvent.SteppedDown.";
 
     private final Guard guard;
     private final Map<GuardedMethod, List<LeaderContainer>> byMethod = new ConcurrentHashMap<>();
@@ -29,7 +36,7 @@ final class ListenerContainers implements SmartLifecycle {
     private final Set<BrokerContainer> adopted = new HashSet<>();
 
     /** Guarded by {@code this}. */
-    private final Map<String, Integer> idsByDescription = new HashMap<>();
+    private final Map<String, Integer> countsByListener = new HashMap<>();
 
     private volatile boolean isRunning;
 
@@ -71,27 +78,34 @@ final class ListenerContainers implements SmartLifecycle {
         if (!adopted.add(container)) {
             return;
         }
-        UnaryOperator<String> ids = consumed -> uniqueId(election.ownPath() + " " + consumed);
-        SubscriptionProgress progress = container
+        SubscriptionCheck subscription = container
                 .durableSubscription()
-                .map(own -> new SubscriptionProgress(
-                        guard.session(),
-                        election.ownPath(),
-                        ids.apply(AnnotatedMethods.describe(first.method()) + own.topic()),
-                        own))
+                .map(own -> new SubscriptionCheck(
+                        guard.session(), election.ownPath(), numbered(first, own), first.method(), own))
                 .orElse(null);
-        LeaderContainer managed = new LeaderContainer(
-                container, first.method(), election, progress, () -> findAll().contains(container));
+        LeaderContainer managed = new LeaderContainer(container, first.method(), election, subscription, () -> findAll()
+                .contains(container));
         methods.forEach(method -> byMethod.computeIfAbsent(method, key -> new CopyOnWriteArrayList<>())
                 .add(managed));
-        managed.takeOver(
-                delivery -> new HandlerCall(first, container.dispatcher(), guard).enter(delivery::proceed), ids);
+        managed.takeOver(delivery -> new HandlerCall(first, container.dispatcher(), guard).enter(delivery::proceed));
     }
 
-    private synchronized String uniqueId(String description) {
-        int number = idsByDescription.merge(description, 1, Integer::sum);
-        return UUID.nameUUIDFromBytes((description + " " + number).getBytes(StandardCharsets.UTF_8))
-                .toString();
+    /** One method can have several subscriptions of a topic. */
+    private synchronized String numbered(GuardedMethod method, DurableSubscription subscription) {
+        String listener = method.method().getDeclaringClass().getName() + "."
+                + method.method().getName() + " " + subscription.topic();
+        return listener + " " + countsByListener.merge(listener, 1, Integer::sum);
+    }
+
+    /** Another container would run on followers too, and its broker may drop each message that they refuse. */
+    private void refuseOtherContainers(Object bean) {
+        for (GuardedMethod method : EntryAdvisor.guardsOf(bean).values()) {
+            Class<?> type = ClassUtils.getUserClass(AopProxyUtils.ultimateTargetClass(bean));
+            if (byMethod.getOrDefault(method, List.of()).size()
+                    < MessageListeners.containersOf(type, method.method())) {
+                throw AnnotatedMethods.invalid(LeaderOnly.class, method.method(), UNMANAGED, null);
+            }
+        }
     }
 
     private List<BrokerContainer> findAll() {
@@ -133,6 +147,11 @@ final class ListenerContainers implements SmartLifecycle {
     public void start() {
         isRunning = true;
         adopt();
+        SingletonBeanRegistry singletons = (SingletonBeanRegistry) guard.beans();
+        Stream.of(singletons.getSingletonNames())
+                .flatMap(name -> Stream.ofNullable(singletons.getSingleton(name)))
+                .forEach(this::refuseOtherContainers);
+        byMethod.values().stream().flatMap(List::stream).distinct().forEach(LeaderContainer::checkSubscription);
     }
 
     /** The containers have stopped with their elections. */

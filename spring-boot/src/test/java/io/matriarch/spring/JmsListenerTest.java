@@ -3,22 +3,29 @@ package io.matriarch.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.candidate.Candidacy;
+import io.matriarch.harness.proxy.TcpProxy;
 import io.matriarch.junit.VerifyTier;
 import jakarta.jms.JMSException;
 import jakarta.jms.MessageListener;
 import jakarta.jms.TextMessage;
 import java.time.Duration;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.activemq.ActiveMQConnectionFactory;
 import org.apache.activemq.broker.BrokerService;
 import org.apache.activemq.broker.region.Destination;
 import org.apache.activemq.broker.region.DurableTopicSubscription;
 import org.apache.activemq.command.ActiveMQTopic;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.jms.annotation.EnableJms;
@@ -163,7 +170,7 @@ class JmsListenerTest extends BrokerFixture {
         @Value("${instance}")
         String instance;
 
-        /** With a client ID, the listener has a durable subscription and stops slowly. Otherwise it reads a queue through a cache. */
+        /** With a client ID, the listener has a durable subscription. Otherwise it reads a queue through a cache. */
         @Bean
         static DefaultJmsListenerContainerFactory jmsListenerContainerFactory(@Value("${client-id:}") String clientId) {
             DefaultJmsListenerContainerFactory factory = new DefaultJmsListenerContainerFactory();
@@ -182,17 +189,17 @@ class JmsListenerTest extends BrokerFixture {
         @LeaderOnly
         @JmsListener(destination = "${queue}", subscription = "orders")
         public void on(String order) {
-            if (order.equals("slow")) {
-                journal.add("blocked");
-                journal.hang();
-            }
             journal.add(instance + " " + order);
         }
     }
 
     private ConfigurableApplicationContext start(String instance, String clientId) {
-        return run(application(Configurable.class)
-                .properties("queue=" + queue, "instance=" + instance, "client-id=" + clientId));
+        return run(configured(instance, clientId));
+    }
+
+    private SpringApplicationBuilder configured(String instance, String clientId) {
+        return application(Configurable.class)
+                .properties("queue=" + queue, "instance=" + instance, "client-id=" + clientId);
     }
 
     private void publish(String order) {
@@ -229,65 +236,66 @@ class JmsListenerTest extends BrokerFixture {
     }
 
     @Test
-    void subscriptionOfEachInstance_neitherLosesTheLeadersBacklog_norRepeatsWhatItHasHandled() throws Exception {
-        ConfigurableApplicationContext second = start("second", queue + "-second");
-        awaitConnected(queue + "-second");
-        ConfigurableApplicationContext first = start("first", queue + "-first");
-        awaitCandidates(path, 2);
-        second.getBean(Candidacy.class).resign();
-        awaitConnected(queue + "-first");
-        List.of("1", "2", "slow", "3", "4").forEach(this::publish);
-        journal.await("blocked");
+    void subscriptionOfEachInstance_failsStartup_untilItsRecordIsDeleted() throws Exception {
+        start("first", queue + "-first").close();
 
-        requestStepDown(first);
-        eventually(() -> assertThat(
-                        first.getBean(JmsListenerEndpointRegistry.class).getListenerContainers())
-                .noneMatch(MessageListenerContainer::isRunning));
-        journal.release();
+        String failure = startupFailure(configured("second", queue + "-second"));
 
-        journal.await("second 4");
-        assertThat(journal.entries())
-                .containsExactly("first 1", "first 2", "blocked", "first slow", "second 3", "second 4");
-        assertThat(warnings().toString()).contains(queue + "-second", "same client ID");
-    }
-
-    @Test
-    void subscriptionOfEachInstance_repeatsNothingIfTheLeaderHasExited() throws Exception {
-        ConfigurableApplicationContext second = start("second", queue + "-second");
-        awaitConnected(queue + "-second");
-        second.close();
-        ConfigurableApplicationContext first = start("first", queue + "-first");
-        awaitConnected(queue + "-first");
-        List.of("1", "2").forEach(this::publish);
-        journal.await("first 2");
-        first.close();
-
+        assertThat(failure).contains(queue + "-first", queue + "-second", "spring.jms.client-id");
+        Matcher znode = Pattern.compile(path + "/\\S+\\w").matcher(failure);
+        assertThat(znode.find()).isTrue();
+        closeLater(new ZooKeeper(ensemble.connectString(), 10_000, event -> {})).delete(znode.group(), -1);
         start("second", queue + "-second");
-        publish("3");
-
-        journal.await("second 3");
-        assertThat(journal.entries()).containsExactly("first 1", "first 2", "second 3");
+        awaitConnected(queue + "-second");
     }
 
     @Test
-    void subscriptionOfEachInstance_repeatsNothingAfterAResignation() throws Exception {
-        ConfigurableApplicationContext second = start("second", queue + "-second");
-        awaitConnected(queue + "-second");
-        ConfigurableApplicationContext first = start("first", queue + "-first");
-        awaitCandidates(path, 2);
-        second.getBean(Candidacy.class).resign();
-        awaitConnected(queue + "-first");
+    void subscriptionOfEachInstance_isNotConsumedIfTheServersWereUnreachableAtStartup() throws Exception {
+        start("first", queue + "-first").close();
+        TcpProxy link = closeLater(
+                new TcpProxy(Integer.parseInt(ensemble.connectString().split(":", -1)[1])));
+        link.dropTraffic();
+        ConfigurableApplicationContext second = run(configured("second", queue + "-second")
+                .properties("matriarch.candidate.servers=" + link.connectString()));
+
+        link.heal();
+
+        eventually(() -> assertThat(warnings().toString()).contains(queue + "-first", "spring.jms.client-id"));
+        assertThat(second.getBean(JmsListenerEndpointRegistry.class).getListenerContainers())
+                .noneMatch(MessageListenerContainer::isRunning);
+    }
+
+    @Test
+    void progressZnodeOfTheFormerVersion_isIgnored() throws Exception {
+        ZooKeeper client = closeLater(new ZooKeeper(ensemble.connectString(), 10_000, event -> {}));
+        for (String znode : List.of(path, path + "/subscription.5d41402a-bc4b-3a76-b971-9d9110175920.jms")) {
+            client.create(znode, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        }
+        start("first", queue);
+        awaitConnected(queue);
         publish("1");
         journal.await("first 1");
-        List.of("2", "3").forEach(this::publish);
-        journal.await("first 3");
+    }
 
-        first.getBean(Candidacy.class).resign();
+    @EnableJms
+    static class TopicListener {
+        @Bean
+        static DefaultJmsListenerContainerFactory jmsListenerContainerFactory() {
+            DefaultJmsListenerContainerFactory factory = new DefaultJmsListenerContainerFactory();
+            factory.setConnectionFactory(new ActiveMQConnectionFactory(URL));
+            factory.setPubSubDomain(true);
+            return factory;
+        }
 
-        awaitConnected(queue + "-second");
-        publish("4");
-        journal.await("second 4");
-        assertThat(journal.entries()).containsExactly("first 1", "first 2", "first 3", "second 4");
+        @LeaderOnly
+        @JmsListener(destination = "news")
+        public void on(String text) {}
+    }
+
+    @Test
+    void subscriptionThatIsNotDurable_failsStartup() {
+        assertThat(startupFailure(application(TopicListener.class)))
+                .contains("TopicListener.on", "news", "spring.jms.subscription-durable=true");
     }
 
     @Test

@@ -3,7 +3,6 @@ package io.matriarch.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.matriarch.harness.await.Await;
 import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.harness.process.ChildProcess;
 import io.matriarch.harness.process.ProcessCommand;
@@ -11,11 +10,12 @@ import io.matriarch.junit.ReleaseTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.Uuid;
@@ -23,9 +23,12 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.kafka.annotation.EnableKafka;
@@ -92,9 +95,12 @@ class KafkaListenerTest extends BrokerFixture {
 
         @Bean
         static ConcurrentKafkaListenerContainerFactory<String, String> kafkaListenerContainerFactory(
-                Orders orders, Journal journal) {
-            Map<String, Object> config =
-                    Map.of("bootstrap.servers", address, "auto.offset.reset", "earliest", "enable.auto.commit", true);
+                Orders orders, Journal journal, @Value("${instance-id:}") String instanceId) {
+            Map<String, Object> config = new HashMap<>(
+                    Map.of("bootstrap.servers", address, "auto.offset.reset", "earliest", "enable.auto.commit", true));
+            if (!instanceId.isEmpty()) {
+                config.put("group.instance.id", instanceId);
+            }
             ConcurrentKafkaListenerContainerFactory<String, String> factory =
                     new ConcurrentKafkaListenerContainerFactory<>();
             factory.setConsumerFactory(
@@ -129,60 +135,31 @@ class KafkaListenerTest extends BrokerFixture {
         }
     }
 
-    /** Joins the group as another process does, and stays in it without ever leaving. */
-    private void joinAndStay(String instanceId) {
-        KafkaConsumer<String, String> member = closeLater(new KafkaConsumer<>(
-                Map.of(
-                        "bootstrap.servers",
-                        address,
-                        "group.id",
-                        queue,
-                        "group.instance.id",
-                        instanceId,
-                        "enable.auto.commit",
-                        false),
-                new StringDeserializer(),
-                new StringDeserializer()));
-        member.subscribe(List.of(queue));
-        Await.await()
-                .atMost(TIMEOUT)
-                .until(() -> member.poll(Duration.ofMillis(50)) != null
-                        && !member.assignment().isEmpty());
-    }
-
-    private String instanceIdOfTheLeader() throws Exception {
-        try (Admin admin = Admin.create(Map.of("bootstrap.servers", address))) {
-            return admin.describeConsumerGroups(List.of(queue)).all().get().get(queue).members().stream()
-                    .flatMap(member -> member.groupInstanceId().stream())
-                    .findFirst()
-                    .orElseThrow();
+    @ParameterizedTest
+    @ValueSource(strings = {"", "leader"})
+    void partitionAddedBeforeAHandover_isConsumed(String instanceId) throws Exception {
+        Map<String, Object> config = Map.of("bootstrap.servers", address);
+        SpringApplicationBuilder[] instances = Stream.of("first", "second")
+                .map(name -> application(consumer(), Orders.class, Guarded.class)
+                        .properties("queue=" + queue, "instance=" + name, "instance-id=" + instanceId))
+                .toArray(SpringApplicationBuilder[]::new);
+        send("0");
+        ConfigurableApplicationContext first = run(instances[0]);
+        journal.await("first 0");
+        run(instances[1]);
+        try (Admin admin = Admin.create(config)) {
+            admin.createPartitions(Map.of(queue, NewPartitions.increaseTo(2)))
+                    .all()
+                    .get();
         }
-    }
+        try (KafkaProducer<String, String> producer =
+                new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
+            assertThat(producer.send(new ProducerRecord<>(queue, 1, "key", "added")))
+                    .succeedsWithin(TIMEOUT);
+        }
 
-    @Test
-    void formerLeaderThatNeverLeavesTheGroup_isReplaced() throws Exception {
-        send("0");
-        ConfigurableApplicationContext first = start("first");
-        journal.await("first 0");
-        String instanceId = instanceIdOfTheLeader();
         first.close();
-        joinAndStay(instanceId);
 
-        start("second");
-        send("1");
-
-        journal.await("second 1");
-    }
-
-    @Test
-    void leaderThatALateFormerLeaderHasFenced_consumesAgain() throws Exception {
-        send("0");
-        start("first");
-        journal.await("first 0");
-
-        joinAndStay(instanceIdOfTheLeader());
-        send("1");
-
-        journal.await("first 1");
+        journal.await("second added");
     }
 }

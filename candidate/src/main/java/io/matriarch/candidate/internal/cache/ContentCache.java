@@ -46,8 +46,8 @@ public final class ContentCache implements AutoCloseable, SessionListener {
     }
 
     public static ContentCache start(Session session, String path, Consumer<Optional<byte[]>> listener) {
-        if (listener instanceof ContentStore.User user) {
-            user.attach(new ContentStore(session, path));
+        if (listener instanceof ContentStore.Receiver receiver) {
+            receiver.store = new ContentStore(session, path);
         }
         ContentCache watch = new ContentCache(session, path, listener);
         session.follow(watch);

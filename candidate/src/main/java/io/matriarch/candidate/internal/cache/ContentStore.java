@@ -4,22 +4,25 @@ import io.matriarch.candidate.internal.blocking.BlockingRequests;
 import io.matriarch.candidate.internal.blocking.TimeLimit;
 import io.matriarch.candidate.internal.session.Session;
 import java.time.Duration;
-import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
-import org.apache.zookeeper.KeeperException.Code;
-import org.apache.zookeeper.Op;
+import org.jspecify.annotations.Nullable;
 
-/** Reads and writes the content of one persistent znode, for the starter. The calls block. Thread-safe. */
+/** Reads or creates the content of one persistent znode, for the starter. The calls block. Thread-safe. */
 public final class ContentStore {
     private final Session session;
     private final String path;
 
-    /** A listener of a {@link ContentCache} that also accesses the watched znode. */
-    public interface User {
-        /** Called once, before the first notification. */
-        void attach(ContentStore store);
+    /** A listener of a {@link ContentCache} that receives a store for the watched znode. The public API gives no other access. */
+    static final class Receiver implements Consumer<Optional<byte[]>> {
+        @Nullable
+        ContentStore store;
+
+        @Override
+        public void accept(Optional<byte[]> content) {}
     }
 
     ContentStore(Session session, String path) {
@@ -27,22 +30,24 @@ public final class ContentStore {
         this.path = path;
     }
 
-    /** Returns empty if the znode does not exist. */
-    public Optional<byte[]> read(Duration timeout) throws KeeperException, InterruptedException {
-        return requests(timeout).read(path).map(BlockingRequests.Znode::content);
+    /** @param watch passes its argument to {@code watchContent} of the session, and closes the watch */
+    public static ContentStore of(Consumer<Consumer<Optional<byte[]>>> watch) {
+        Receiver receiver = new Receiver();
+        watch.accept(receiver);
+        return Objects.requireNonNull(receiver.store);
     }
 
-    /** Replaces the content, or creates the znode. */
-    public void write(byte[] content, Duration timeout) throws KeeperException, InterruptedException {
-        BlockingRequests requests = requests(timeout);
-        boolean isWritten = false;
-        while (!isWritten) {
-            isWritten = requests.multi(List.of(Op.setData(path, content, -1))).isOk(Code.NONODE)
-                    || requests.create(path, content, CreateMode.PERSISTENT);
+    /** Returns the znode's content. Creates the znode with {@code initial} if it does not exist. */
+    public byte[] readOrCreate(byte[] initial, Duration timeout) throws KeeperException, InterruptedException {
+        BlockingRequests requests = new BlockingRequests(session).within(new TimeLimit(session, timeout));
+        while (true) {
+            Optional<BlockingRequests.Znode> found = requests.read(path);
+            if (found.isPresent()) {
+                return found.get().content();
+            }
+            if (requests.create(path, initial, CreateMode.PERSISTENT)) {
+                return initial;
+            }
         }
-    }
-
-    private BlockingRequests requests(Duration timeout) {
-        return new BlockingRequests(session).within(new TimeLimit(session, timeout));
     }
 }
