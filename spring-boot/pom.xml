@@ -32,6 +32,7 @@
     <dependency><groupId>org.springframework.amqp</groupId><artifactId>spring-rabbit</artifactId><version>${spring-amqp.former}</version><scope>provided</scope></dependency>
     <dependency><groupId>jakarta.jms</groupId><artifactId>jakarta.jms-api</artifactId><version>${jakarta-jms.version}</version><scope>provided</scope></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka.former}</version><scope>provided</scope></dependency>
+    <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId><scope>provided</scope></dependency>
     <!-- HealthIndicator of the former and of the current major version. -->
     <dependency>
       <groupId>org.springframework.boot</groupId><artifactId>spring-boot-actuator</artifactId>
@@ -50,7 +51,6 @@
       <version>${spring-boot.former}</version><scope>test</scope>
     </dependency>
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-testkit-classes</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.mariadb.jdbc</groupId><artifactId>mariadb-java-client</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-harness</artifactId><scope>test</scope></dependency>

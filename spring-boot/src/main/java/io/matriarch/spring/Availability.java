@@ -101,7 +101,7 @@ final class Availability implements ApplicationListener<AvailabilityChangeEvent<
         if (isReachable) {
             LOG.info("The database is reachable again");
         } else {
-            LOG.warn("Leaving the elections: the DataSource gives no valid connection");
+            LOG.warn("Leaving the elections: the database has not responded for 5 seconds");
         }
         subscribers.forEach(Runnable::run);
     }
