@@ -2,6 +2,7 @@ package io.matriarch.spring;
 
 import io.matriarch.candidate.Candidacy;
 import io.matriarch.candidate.ElectionSession;
+import io.matriarch.candidate.internal.lock.LocalLocks;
 import java.util.stream.Collectors;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
@@ -24,6 +25,8 @@ import org.springframework.context.annotation.DependsOn;
 import org.springframework.context.annotation.Fallback;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Role;
+import org.springframework.context.aot.AbstractAotProcessor;
+import org.springframework.core.SpringProperties;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.scheduling.config.ScheduledTaskHolder;
@@ -116,7 +119,7 @@ public class CandidateAutoConfiguration {
     }
 
     @Bean(destroyMethod = "")
-    @Conditional(HasServers.class)
+    @Conditional(HasSession.class)
     @ConditionalOnMissingBean
     ElectionSession electionSession(
             CandidateProperties properties,
@@ -124,14 +127,22 @@ public class CandidateAutoConfiguration {
             ProblemLog problems,
             Environment environment,
             ObjectProvider<LoggingSystem> logging) {
+        StarterProperties starter = StarterProperties.of(environment);
+        if (starter.unguarded() && !starter.hasServers()) {
+            return running.closeAtShutdown(ElectionSession.builder(LocalLocks.NO_SERVERS)
+                    .shutdownHook(false)
+                    .start());
+        }
+        requireServers(starter);
         logging.ifUnique(ClientLogging::applyDefault);
         ElectionSession.Builder builder = ElectionSession.builder(properties.servers())
                 .sessionTimeout(properties.sessionTimeout())
                 .onWarning(problems::warn)
                 .shutdownHook(false)
-                .rejoinAfterDataLoss(StarterProperties.of(environment).rejoinAfterDataLoss());
+                .rejoinAfterDataLoss(starter.rejoinAfterDataLoss());
         SecurityProperties.of(environment).applyTo(builder);
-        return running.closeAtShutdown(builder.ownWitness(properties.ownWitness()).start());
+        return running.closeAtShutdown(
+                builder.ownWitness(properties.ownWitness()).start());
     }
 
     @Bean
@@ -144,9 +155,19 @@ public class CandidateAutoConfiguration {
             ProblemLog problems,
             EventForwarder events,
             ConfigurableApplicationContext context) {
-        ZnodePaths paths = ZnodePaths.of(properties.path(), context.getEnvironment());
         StarterProperties starter = StarterProperties.of(context.getEnvironment());
+        requireServers(starter);
+        ZnodePaths paths = ZnodePaths.of(properties.path(), context.getEnvironment());
         return new Elections(session, paths, properties.content(), starter, running, availability, problems, events);
+    }
+
+    /** Fails only in an application whose conditions were evaluated when it was built. */
+    private static void requireServers(StarterProperties properties) {
+        if (!properties.hasServers()) {
+            throw new IllegalStateException("matriarch.candidate.servers is not set. Set it to host:port,host:port."
+                    + " This application was built with Spring AOT. To run it without servers, build it with"
+                    + " matriarch.candidate.servers=false.");
+        }
     }
 
     /** A fallback, so that injection by type prefers a candidacy that the application defines. */
@@ -169,9 +190,15 @@ public class CandidateAutoConfiguration {
             Availability availability,
             EventForwarder events) {
         StarterProperties properties = StarterProperties.of(context.getEnvironment());
-        Elections elections = properties.hasServers() ? provider.getObject() : null;
+        Elections elections = provider.getIfAvailable();
+        if (elections == null && properties.hasServers()) {
+            throw new IllegalStateException(
+                    "Cannot use matriarch.candidate.servers: Spring AOT has built this application"
+                            + " without elections. Build it without servers=false and unguarded=true.");
+        }
         ElectionSession session = elections == null || properties.unguarded() ? null : elections.session();
-        ZnodePaths paths = ZnodePaths.of(basic.path(), context.getEnvironment());
+        ZnodePaths paths =
+                elections == null ? ZnodePaths.UNUSED : ZnodePaths.of(basic.path(), context.getEnvironment());
         RegistrationScan scan = null;
         // The servers of the application's own session are unknown.
         if (elections != null && running.owns(elections.session())) {
@@ -184,11 +211,25 @@ public class CandidateAutoConfiguration {
         return new CandidateLifecycle(context, properties, methods.electionNames(), elections, jobs, events, scan);
     }
 
-    /** Matches a string or a list. {@code @ConditionalOnProperty} does not match a list. */
+    /**
+     * Matches a string or a list, which {@code @ConditionalOnProperty} does not. Spring AOT evaluates conditions during the build, when the
+     * servers are usually not known yet. This one then matches unless the build has opted out.
+     */
     static final class HasServers implements Condition {
         @Override
         public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
-            return StarterProperties.of(context.getEnvironment()).hasServers();
+            StarterProperties properties = StarterProperties.of(context.getEnvironment());
+            boolean isBuild = SpringProperties.getFlag(AbstractAotProcessor.AOT_PROCESSING);
+            return properties.hasServers() || (isBuild && !properties.isDisabled() && !properties.unguarded());
+        }
+    }
+
+    /** A test without servers gets a session with local locks. */
+    static final class HasSession implements Condition {
+        @Override
+        public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+            return new HasServers().matches(context, metadata)
+                    || StarterProperties.of(context.getEnvironment()).unguarded();
         }
     }
 

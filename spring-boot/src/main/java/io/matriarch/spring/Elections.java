@@ -3,6 +3,7 @@ package io.matriarch.spring;
 import io.matriarch.candidate.Candidacy;
 import io.matriarch.candidate.CandidacyBuilder;
 import io.matriarch.candidate.ElectionSession;
+import io.matriarch.candidate.Layout;
 import io.matriarch.candidate.Problem;
 import java.time.Duration;
 import java.util.Collection;
@@ -99,7 +100,8 @@ final class Elections {
                 byName.put(
                         DEFAULT,
                         new Election(
-                                builder(ZnodePaths.guardOf(own.path())),
+                                builder(ZnodePaths.guardOf(own.path()))
+                                        .layout(Layout.MATRIARCH), // no other library takes part
                                 running,
                                 availability,
                                 problemLog,
@@ -135,6 +137,7 @@ final class Elections {
     private CandidacyBuilder builder(String path) {
         CandidacyBuilder builder = session.candidacy(path)
                 .content(content)
+                .layout(properties.layout())
                 .priority(properties.priority())
                 .shutdownHook(false)
                 .overrun(leadership -> events.overrun(path, leadership));

@@ -1,5 +1,6 @@
 package io.matriarch.spring;
 
+import io.matriarch.candidate.Layout;
 import io.matriarch.candidate.internal.znode.ZnodeNaming;
 import java.time.Duration;
 import java.util.List;
@@ -17,9 +18,17 @@ record StarterProperties(
         boolean fenceTransactions,
         @Nullable Duration abandonAfter,
         int priority,
+        @DefaultValue("matriarch") Layout layout,
         @DefaultValue List<Availability.State> stepDownWhen,
         @DefaultValue("20s") Duration shutdownTimeout) {
+    private static final List<Layout> ELECTION_LAYOUTS =
+            List.of(Layout.MATRIARCH, Layout.CURATOR_LATCH, Layout.CURATOR_SELECTOR, Layout.KAZOO, Layout.MESOS);
+
     StarterProperties {
+        if (!ELECTION_LAYOUTS.contains(layout)) {
+            throw new IllegalArgumentException(
+                    "Invalid matriarch.candidate.layout " + layout + ": expected one of " + ELECTION_LAYOUTS);
+        }
         if (priority < 0 || priority > ZnodeNaming.MAX_PRIORITY) {
             throw new IllegalArgumentException(
                     "Invalid matriarch.candidate.priority " + priority + ": expected 0 to " + ZnodeNaming.MAX_PRIORITY);
@@ -38,9 +47,12 @@ record StarterProperties(
         return Binder.get(environment).bindOrCreate(CandidateProperties.PREFIX, StarterProperties.class);
     }
 
-    /** The value {@code false} disables the connection, as is usual for Spring Boot's conditional properties. */
     boolean hasServers() {
-        String joined = String.join("", servers);
-        return !joined.isBlank() && !joined.equalsIgnoreCase("false");
+        return !String.join("", servers).isBlank() && !isDisabled();
+    }
+
+    /** The value {@code false} disables the connection, as is usual for Spring Boot's conditional properties. */
+    boolean isDisabled() {
+        return String.join("", servers).equalsIgnoreCase("false");
     }
 }

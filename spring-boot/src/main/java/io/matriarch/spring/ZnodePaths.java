@@ -3,6 +3,7 @@ package io.matriarch.spring;
 import org.apache.zookeeper.common.PathUtils;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
+import org.springframework.util.StringUtils;
 
 /**
  * Derives the paths of elections and jobs. They are siblings of the application's election, because other libraries treat every child of
@@ -14,10 +15,22 @@ record ZnodePaths(String application) {
     /** Also the default root of Spring Cloud Zookeeper; see {@link DiscoveryCollision}. */
     static final String DEFAULT_PARENT = "/services";
 
+    /** For an application without servers, which creates no znodes. */
+    static final ZnodePaths UNUSED = new ZnodePaths("/unguarded");
+
+    /** @throws IllegalStateException without a path and a name, because unrelated applications would share any default */
     static ZnodePaths of(@Nullable String configured, Environment environment) {
+        if (configured == null && !StringUtils.hasText(environment.getProperty("spring.application.name"))) {
+            throw new IllegalStateException(
+                    "The election has no path: neither matriarch.candidate.path nor"
+                            + " spring.application.name is set. Add matriarch.candidate.path=/elections/NAME, with a name that no"
+                            + " other application has. If instances of version 0.3.0 are still running without either, add"
+                            + " matriarch.candidate.path=/services/application instead, or the old and the new ones would both lead.");
+        }
         return new ZnodePaths(configured == null ? DEFAULT_PARENT + "/" + applicationName(environment) : configured);
     }
 
+    /** The name under which Spring Cloud registers the application. */
     static String applicationName(Environment environment) {
         return environment.getProperty("spring.application.name", "application");
     }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.matriarch.candidate.Candidacy;
+import io.matriarch.candidate.Layout;
 import io.matriarch.harness.tls.Extension;
 import io.matriarch.harness.tls.KeyStores;
 import io.matriarch.harness.tls.TestIdentity;
@@ -28,11 +29,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.aot.AbstractAotProcessor;
+import org.springframework.core.SpringProperties;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.StandardEnvironment;
+import org.springframework.test.context.support.TestPropertySourceUtils;
 
 /** The {@code matriarch.candidate.*} properties, their metadata and their documentation. */
 @VerifyTier
@@ -85,11 +91,55 @@ class PropertiesTest extends ApplicationFixture {
         "ssl.bundle=client,           ssl.bundle",
         "ssl.trust-store=missing.p12, missing.p12",
         "shutdown-timeout=-1s,        shutdown-timeout",
+        "layout=read,                 CURATOR_LATCH",
         "path=relative,               must start with /"
     })
     void invalidProperty_failsStartup(String property, String message) {
         assertThat(startupFailure(application().properties("matriarch.candidate." + property)))
                 .contains(message);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"unrelated=1", "spring.application.name="})
+    void withoutAPathAndAName_startupFailsAndNamesTheFormerPath(String property) {
+        assertThat(startupFailure(withDefaultPath(Guarded.class)
+                        .properties(property, "matriarch.candidate.servers=" + ensemble.connectString())))
+                .contains("matriarch.candidate.path=/elections/", "matriarch.candidate.path=/services/application");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"MATRIARCH", "CURATOR_LATCH", "CURATOR_SELECTOR", "KAZOO", "MESOS"})
+    void layout_namesTheZnode(Layout layout) throws Exception {
+        ConfigurableApplicationContext context = run(application().properties("matriarch.candidate.layout=" + layout));
+        String znode = awaitLeadership(context.getBean(Candidacy.class)).path();
+        assertThat(znode.substring(path.length() + 1)).matches(layout::isNameOf);
+    }
+
+    /** Evaluates the conditions as Spring AOT does in a build, and creates the beans with the properties of a deployment. */
+    private SpringApplicationBuilder builtWith(String atBuild, String atDeployment) {
+        return withoutServers(Guarded.class).properties(atBuild).initializers(context -> {
+            SpringProperties.setFlag(AbstractAotProcessor.AOT_PROCESSING);
+            context.addBeanFactoryPostProcessor(beans -> {
+                SpringProperties.setProperty(AbstractAotProcessor.AOT_PROCESSING, null);
+                TestPropertySourceUtils.addInlinedPropertiesToEnvironment(context, atDeployment);
+            });
+        });
+    }
+
+    @Test
+    void serversThatAnAotBuildDidNotKnow_areUsed() {
+        Guarded guarded = run(builtWith("unrelated=1", "matriarch.candidate.servers=" + ensemble.connectString()))
+                .getBean(Guarded.class);
+        eventually(() -> assertThat(guarded.leadership()).isPresent());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "unrelated=1,                       matriarch.candidate.unguarded=true,      servers=false",
+        "matriarch.candidate.servers=false, matriarch.candidate.servers=127.0.0.1:1, Build it without"
+    })
+    void deploymentThatContradictsItsAotBuild_failsStartup(String atBuild, String atDeployment, String fix) {
+        assertThat(startupFailure(builtWith(atBuild, atDeployment))).contains("Spring AOT", fix);
     }
 
     @Test
