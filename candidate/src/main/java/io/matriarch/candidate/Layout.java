@@ -3,15 +3,16 @@ package io.matriarch.candidate;
 import io.matriarch.candidate.internal.znode.ZnodeNaming;
 
 /**
- * The naming scheme of candidates' znodes. It lets Matriarch share an election with other libraries (CLIENT-20.4). All candidates under one
- * path must use the same layout. In every layout, the sequence number decides the order. Locks have a {@link LockLayout}.
+ * The naming scheme of candidates' znodes. It lets Matriarch share an election with other libraries (CLIENT-20.4). In every layout, the sequence
+ * number decides the order. A candidate does not lead while its path has a znode of a library that ignores its layout. Locks have a
+ * {@link LockLayout}.
  *
  * <p>The other libraries have no lease, so the safety of a mixed election depends on what they do when they lose their connection.
  *
  * <p>The rules and limits of a mixed election are in docs/reference/candidate.md.
  */
 public enum Layout {
-    /** {@code _c_<uuid>-candidate-NNNNNNNNNN}: the default. */
+    /** {@code _c_<uuid>-candidate-latch-NNNNNNNNNN}: the default. Curator's LeaderLatch waits for it. */
     MATRIARCH(ZnodeNaming.CANDIDATE),
 
     /** {@code _c_<uuid>-latch-NNNNNNNNNN}: Curator's LeaderLatch, which Marathon and Chronos use. */
@@ -33,7 +34,7 @@ public enum Layout {
     READ(ZnodeNaming.READ),
 
     /** An exclusive lock. */
-    WRITE(ZnodeNaming.WRITE),
+    WRITE(ZnodeNaming.MUTEX),
 
     /** A member of a group. */
     MEMBER(ZnodeNaming.MEMBER);

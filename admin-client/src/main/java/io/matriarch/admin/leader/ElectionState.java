@@ -108,7 +108,7 @@ public record ElectionState(
             case MESOS ->
                 "it is a Mesos master, uses " + older + ", or could not record itself in the election's znode";
             case MEMBER -> "it is only the first member of a group";
-            case READ, WRITE, CURATOR_READ, CURATOR_WRITE, CURATOR_LEASE, KAZOO_READ ->
+            case READ, WRITE, MUTEX, CURATOR_READ, CURATOR_WRITE, CURATOR_LEASE, KAZOO_READ ->
                 "it holds a lock, which only the holder can release";
         };
     }

@@ -175,7 +175,7 @@ final class SessionText {
                 .map(naming -> switch (naming) {
                     case CANDIDATE, CURATOR_LATCH, MESOS -> "leader";
                     case CURATOR_MUTEX, KAZOO -> "leader or lock holder";
-                    case READ, WRITE, CURATOR_READ, CURATOR_WRITE, CURATOR_LEASE, KAZOO_READ -> "lock holder";
+                    case READ, WRITE, MUTEX, CURATOR_READ, CURATOR_WRITE, CURATOR_LEASE, KAZOO_READ -> "lock holder";
                     case MEMBER -> "";
                 })
                 .orElse("first in the queue");

@@ -44,7 +44,7 @@ public final class BlockingRequests {
 
     /** Sends an asynchronous request and passes on its reply. */
     @FunctionalInterface
-    private interface Request<T> {
+    public interface Request<T> {
         void send(ZooKeeper client, BiConsumer<Code, T> reply);
     }
 
@@ -260,7 +260,8 @@ public final class BlockingRequests {
         }
     }
 
-    private <T> Optional<T> ifPresent(String path, Request<T> request) throws KeeperException, InterruptedException {
+    /** Sends a read of {@code path}. Empty if the znode does not exist. */
+    public <T> Optional<T> ifPresent(String path, Request<T> request) throws KeeperException, InterruptedException {
         Reply<T> reply = send(request);
         if (reply.code != Code.OK && reply.code != Code.NONODE) {
             throw KeeperException.create(reply.code, path);

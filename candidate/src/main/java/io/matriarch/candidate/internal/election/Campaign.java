@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A candidate creates the parent znodes and its {@linkplain OwnZnode own znode}, and lists the candidates (CLIENT-20.1). If it is first,
  * it reads and confirms its znode, and leads ({@link Tenure}). Otherwise it watches its predecessor. After any later event it lists again.
- * It never recovers by deleting and recreating its znode, because two candidates that do so can livelock.
+ * It never recovers by deleting and recreating its znode, because two candidates that do so can livelock. It does so only to move behind
+ * {@link ForeignZnodes}.
  *
  * <p>A leadership expires unless it is confirmed. Its end is always reported before any effect that lets another candidate lead.
  */
@@ -77,6 +78,8 @@ final class Campaign {
     private @Nullable Problem problem;
     /** Whether the znode is being withdrawn because the candidate cannot lead with it. */
     private boolean isRefused;
+
+    private String reportedMismatch = "";
 
     /**
      * Creates a campaign that has no session yet.
@@ -259,6 +262,10 @@ final class Campaign {
             switch (event.code()) {
                 case OK -> {
                     problem = null;
+                    String predecessor = ZnodePaths.nameOf(position.watched());
+                    if (settings.isIgnoredBy(predecessor)) {
+                        reportMismatch(ForeignZnodes.describe(settings, predecessor));
+                    }
                     outbox.notifyListener(new CandidacyEvent.Waiting(own.path(), position.watched()));
                     if (!tenure.hasRead(own.path())) {
                         outbox.request(generation -> new CampaignEffect.ReadOwnNode(generation, own.path()));
@@ -324,6 +331,13 @@ final class Campaign {
                 }
             } else if (position.watchedPath() != null && event.path().equals(own.path())) {
                 list(false);
+            }
+        }
+
+        @Override
+        public void on(CampaignEvent.RivalFound event) {
+            if (tenure.lease() != null) {
+                yieldToRival(event.mismatch());
             }
         }
 
@@ -405,7 +419,32 @@ final class Campaign {
         } else if (intent == Intent.STEP_ASIDE) {
             stepAside(contenders, String.valueOf(own.name()));
         } else {
-            position.take(contenders, String.valueOf(own.name()), now, sessionId, timeoutMillis);
+            takePosition(contenders, String.valueOf(own.name()));
+        }
+    }
+
+    private void takePosition(Contenders contenders, String name) {
+        String rival = contenders.before(name, settings.blocks()) == null
+                ? contenders.after(name, settings::isIgnoredBy)
+                : null;
+        if (rival == null) {
+            position.take(contenders, name, now, sessionId, timeoutMillis);
+        } else {
+            yieldToRival(ForeignZnodes.describe(settings, rival));
+        }
+    }
+
+    /** Rejoins at the end of the queue, where the rival blocks this candidate like any other predecessor. */
+    private void yieldToRival(String mismatch) {
+        resign(new Lease.End(EndReason.ZNODE_LOST, "a client with another layout does not wait for it"), 0, null);
+        reportMismatch(mismatch);
+    }
+
+    private void reportMismatch(String mismatch) {
+        problem = Problems.of(false, mismatch);
+        if (!mismatch.equals(reportedMismatch)) {
+            reportedMismatch = mismatch;
+            outbox.notifyListener(CandidacyEvent.Warning.of(mismatch));
         }
     }
 
@@ -428,7 +467,7 @@ final class Campaign {
             outbox.notifyListener(CandidacyEvent.Warning.of(
                     "cannot step aside for " + to + ": no such candidate is waiting behind this one"));
             takePart();
-            position.take(contenders, name, now, sessionId, timeoutMillis);
+            takePosition(contenders, name);
         }
     }
 

@@ -130,6 +130,7 @@ final class CampaignClient {
         childLists.listCandidates(
                 client,
                 parent,
+                null,
                 (code, names) -> deliver(
                         client,
                         new CampaignEvent.Listed(

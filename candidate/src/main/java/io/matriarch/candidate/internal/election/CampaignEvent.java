@@ -112,6 +112,14 @@ sealed interface CampaignEvent {
         }
     }
 
+    /** One of the leader's {@link Rivals} has joined. */
+    record RivalFound(String mismatch) implements CampaignEvent {
+        @Override
+        public void dispatchTo(Handler handler) {
+            handler.on(this);
+        }
+    }
+
     /** The campaign's deadline has been reached. */
     record TimePassed() implements CampaignEvent {
         @Override
@@ -178,6 +186,8 @@ sealed interface CampaignEvent {
         void on(Yielded event);
 
         void on(NodeChanged event);
+
+        void on(RivalFound event);
 
         void on(TimePassed event);
 

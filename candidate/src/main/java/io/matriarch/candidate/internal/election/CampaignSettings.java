@@ -42,6 +42,11 @@ public record CampaignSettings(
         this(parent, naming, priority, isPreemptible, goal, isSessionOwn, blocks, "", null);
     }
 
+    /** Whether the owner of the contender {@code name} would lead at the same time as this candidate. */
+    boolean isIgnoredBy(String name) {
+        return goal != CampaignGoal.MEMBERSHIP && naming.isIgnoredBy(name);
+    }
+
     static CampaignSettings election(String parent) {
         return new CampaignSettings(parent, ZnodeNaming.CANDIDATE, 0, false, CampaignGoal.LEAD, true, ALL);
     }

@@ -12,6 +12,7 @@ import io.matriarch.candidate.internal.session.Problems;
 import io.matriarch.candidate.internal.session.Session;
 import io.matriarch.candidate.internal.session.SessionListener;
 import io.matriarch.candidate.internal.znode.Limits;
+import io.matriarch.candidate.internal.znode.ZnodePaths;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -43,7 +44,8 @@ public final class Candidate implements AutoCloseable {
     private final ContentPublisher publisher;
     private final Campaign campaign;
     private final CampaignClient client;
-    private final @Nullable ForeignZnodes foreign;
+    private final Rivals rivals;
+    private final boolean isPathPrivate;
 
     /** Null if operators cannot move this leadership. */
     private final CandidacyBuilder.@Nullable Task drain;
@@ -100,7 +102,8 @@ public final class Candidate implements AutoCloseable {
         hasTokens = settings.goal() != CampaignGoal.MEMBERSHIP;
         drain = options.drain();
         problem = session.problems().newSlot();
-        foreign = options.isPathPrivate() ? null : new ForeignZnodes(path, settings.naming(), this::warn);
+        rivals = options.rivals(session, settings);
+        isPathPrivate = options.isPathPrivate();
         campaign = new Campaign(settings, UUID::randomUUID, SuspendAwareClock::now);
         client = options.client(session, publisher, this::handle, this::recheck);
     }
@@ -308,12 +311,6 @@ public final class Candidate implements AutoCloseable {
             for (CampaignEffect effect : List.copyOf(campaign.step(SuspendAwareClock.now(), event))) {
                 effect.performOn(effects);
             }
-            if (foreign != null
-                    && event instanceof CampaignEvent.Listed listed
-                    && listed.code() == Code.OK
-                    && !campaign.isFinished()) {
-                foreign.inspect(listed.names());
-            }
         } finally {
             setTimer();
             Problem current = campaign.problem();
@@ -405,15 +402,14 @@ public final class Candidate implements AutoCloseable {
             recorder.start(lease);
             handover = new Handover(session, lease, drain, this::handOver);
         }
-        if (foreign != null || handover != null) {
-            watch = new LeaderWatch(session, path, this::inspect);
+        if (!isPathPrivate || handover != null) {
+            watch = new LeaderWatch(session, rivals, names -> inspect(lease, names));
         }
     }
 
-    private void inspect(List<String> names) {
-        if (foreign != null) {
-            foreign.inspect(names);
-        }
+    private void inspect(Lease lease, List<String> names) {
+        rivals.mismatch(ZnodePaths.nameOf(lease.path()), names)
+                .ifPresent(mismatch -> handle(new CampaignEvent.RivalFound(mismatch)));
         if (handover != null) {
             handover.inspect(names);
         }

@@ -26,6 +26,7 @@ public final class CandidateOptions {
     private final String path;
     private ZnodeNaming naming = ZnodeNaming.CANDIDATE;
     private boolean isPathPrivate;
+    private @Nullable Rivals rivals;
     private boolean isOperable;
     private CandidacyBuilder.Task drain = leadership -> {};
     private int priority;
@@ -70,10 +71,20 @@ public final class CandidateOptions {
         return this;
     }
 
-    /** Turns off the check for {@link ForeignZnodes}, because the path belongs to a recipe that no other library has. */
+    /** Turns off the watch for {@link Rivals}, because the path belongs to a recipe that no other library has. */
     public CandidateOptions privatePath() {
         isPathPrivate = true;
         return this;
+    }
+
+    /** Makes a leader watch for these rivals instead of {@link ForeignZnodes}. */
+    public CandidateOptions rivals(Rivals value) {
+        rivals = value;
+        return this;
+    }
+
+    Rivals rivals(Session session, CampaignSettings settings) {
+        return rivals != null ? rivals : new ForeignZnodes(session.services().childLists(), settings);
     }
 
     boolean isPathPrivate() {

@@ -1,61 +1,59 @@
 package io.matriarch.candidate.internal.election;
 
-import io.matriarch.candidate.internal.znode.SequenceNumber;
+import io.matriarch.candidate.internal.session.ChildLists;
+import io.matriarch.candidate.internal.session.WatchScope;
+import io.matriarch.candidate.internal.znode.Contenders;
 import io.matriarch.candidate.internal.znode.ZnodeNaming;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
+import org.apache.zookeeper.KeeperException.Code;
+import org.apache.zookeeper.ZooKeeper;
 
 /**
- * Warns when the path of an election or a lock holds znodes of another layout, whose owners may lead at the same time. Every candidate
- * inspects the lists that it reads anyway. Only the leader can see a znode that joins behind it, so it also inspects those of its
- * {@link LeaderWatch}. Used on the session's thread.
+ * The rivals in the queue of an election or a lock: znodes of another layout behind the first candidate. That candidate moves behind them.
+ * It cannot keep its place and wait, because an unknown library may be waiting for it after all.
  */
-public final class ForeignZnodes {
+record ForeignZnodes(ChildLists lists, CampaignSettings settings) implements Rivals {
     private static final Pattern VARIABLE = Pattern.compile("[0-9a-f]{8}(-?[0-9a-f]{4}){3}-?[0-9a-f]{12}|\\d{10}$");
 
-    private final String parent;
-    private final ZnodeNaming own;
-    private final Consumer<String> warnings;
-    private String reported = "";
-
-    ForeignZnodes(String parent, ZnodeNaming own, Consumer<String> warnings) {
-        this.parent = parent;
-        this.own = own;
-        this.warnings = warnings;
+    @Override
+    public void list(ZooKeeper client, WatchScope scope, BiConsumer<Code, List<String>> then) {
+        lists.listCandidates(client, settings.parent(), scope, then);
     }
 
-    void inspect(List<String> names) {
-        String warning = names.stream()
-                .filter(this::isForeign)
-                .findFirst()
-                .map(this::describe)
-                .orElse("");
-        if (!warning.isEmpty() && !warning.equals(reported)) {
-            warnings.accept(warning);
-        }
-        reported = warning;
+    @Override
+    public Optional<String> mismatch(String own, List<String> names) {
+        return Optional.ofNullable(Contenders.of(names).after(own, settings::isIgnoredBy))
+                .map(rival -> describe(settings, rival));
     }
 
-    private boolean isForeign(String name) {
-        return !own.isNameOf(name)
-                && SequenceNumber.of(name) != SequenceNumber.NONE
-                && ZnodeNaming.of(name)
-                        .filter(other -> other.family() == own.family())
-                        .isEmpty();
+    /** The text is the same for all znodes of a kind, so that it is reported once. */
+    static String describe(CampaignSettings settings, String rival) {
+        boolean isElection = settings.goal() == CampaignGoal.LEAD;
+        String path = settings.parent();
+        return switch (ZnodeNaming.of(rival).map(ZnodeNaming::family).orElse(ZnodeNaming.Family.NONE)) {
+            case CURATOR_LATCH -> Rivals.message(path, "of Curator's LeaderLatch", election("CURATOR_LATCH"));
+            case CURATOR_MUTEX ->
+                Rivals.message(
+                        path,
+                        "of Curator's InterProcessMutex or LeaderSelector",
+                        isElection ? election("CURATOR_SELECTOR") : "use lock(path, LockLayout.CURATOR)");
+            case CURATOR_READ_WRITE ->
+                Rivals.message(
+                        path, "of Curator's InterProcessReadWriteLock", "use readWriteLock(path, LockLayout.CURATOR)");
+            case KAZOO ->
+                Rivals.message(
+                        path, "of kazoo", isElection ? election("KAZOO") : "pass LockLayout.KAZOO after the path");
+            case MESOS -> Rivals.message(path, "of Mesos", election("MESOS"));
+            case CURATOR_SEMAPHORE, NONE ->
+                Rivals.message(path, "named " + VARIABLE.matcher(rival).replaceAll("*"), "use another path");
+        };
     }
 
-    /** The text is the same for all znodes of a kind, so that the session reports it once. */
-    private String describe(String name) {
-        return ZnodeNaming.of(name)
-                .map(naming -> warning(parent, naming.family().description(), own.family()))
-                .orElse(parent + " holds znodes named " + VARIABLE.matcher(name).replaceAll("*")
-                        + ", which count as candidates because they end in a sequence number. If they belong to another library, the two may"
-                        + " not exclude each other. Otherwise use a path without other children");
-    }
-
-    public static String warning(String path, String library, ZnodeNaming.Family own) {
-        return path + " holds znodes of " + library + ", but this instance uses the names of " + own.description()
-                + ". They may not exclude each other; use the same layout on all instances";
+    private static String election(String layout) {
+        return "add .layout(Layout." + layout + ") to the candidacy (Spring Boot: matriarch.candidate.layout=" + layout
+                + "; elect: --layout " + layout + ")";
     }
 }

@@ -90,7 +90,7 @@ public final class LeaderTracker implements AutoCloseable {
             synced.set(Code.SYSTEMERROR.intValue());
             client.sync(path, (code, p, context) -> synced.set(code), null);
         }
-        session.services().childLists().listCandidates(client, path, (code, names) -> session.keeper()
+        session.services().childLists().listCandidates(client, path, null, (code, names) -> session.keeper()
                 .runFor(client, () -> {
                     if (requestGeneration == generation) {
                         isSyncNeeded = synced.get() != Code.OK.intValue();
@@ -160,7 +160,7 @@ public final class LeaderTracker implements AutoCloseable {
     /** Waits for the first candidate to join. */
     private void watchEmpty(ZooKeeper client) {
         int requestGeneration = ++generation;
-        session.services().childLists().list(client, path, watchOnly(path), (code, names) -> session.keeper()
+        session.services().childLists().listCandidates(client, path, watchOnly(path), (code, names) -> session.keeper()
                 .runFor(client, () -> {
                     if (requestGeneration != generation) {
                         return;

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooKeeper;
 
-/** Reports the children of an election's path during one leadership, with a pause after each list. Used on the session's thread. */
+/** Reports the lists of {@link Rivals} during one leadership, with a pause after each list. Used on the session's thread. */
 final class LeaderWatch {
     /** A shorter leadership, like that of most locks, costs no request. */
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -18,7 +18,7 @@ final class LeaderWatch {
     private static final long PAUSE_PER_NAME_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private final Session session;
-    private final String parent;
+    private final Rivals rivals;
     private final Consumer<List<String>> listener;
     private final WatchScope scope;
     private boolean isPausing = true;
@@ -26,9 +26,9 @@ final class LeaderWatch {
     private boolean isClosed;
 
     /** Starts with a pause. */
-    LeaderWatch(Session session, String parent, Consumer<List<String>> listener) {
+    LeaderWatch(Session session, Rivals rivals, Consumer<List<String>> listener) {
         this.session = session;
-        this.parent = parent;
+        this.rivals = rivals;
         this.listener = listener;
         this.scope = WatchScope.onSessionThread(session, path -> list(), this::list);
         pause(PAUSE_NANOS);
@@ -56,9 +56,7 @@ final class LeaderWatch {
         }
         isPausing = true;
         isDue = false;
-        session.services()
-                .childLists()
-                .list(client, parent, scope, (code, names) -> session.execute(() -> listed(code, names)));
+        rivals.list(client, scope, (code, names) -> session.execute(() -> listed(code, names)));
     }
 
     private void listed(Code code, List<String> names) {

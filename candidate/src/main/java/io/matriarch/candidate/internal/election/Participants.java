@@ -20,7 +20,12 @@ final class Participants {
         session.requireOpen();
         List<Member> members = new ArrayList<>();
         try {
-            for (String name : Contenders.of(requests(session).children(path)).names()) {
+            List<String> names = requests(session)
+                    .<List<String>>ifPresent(path, (client, reply) -> session.services()
+                            .childLists()
+                            .listCandidates(client, path, null, reply))
+                    .orElse(List.of());
+            for (String name : Contenders.of(names).names()) {
                 String child = path + "/" + name;
                 requests(session)
                         .read(child)

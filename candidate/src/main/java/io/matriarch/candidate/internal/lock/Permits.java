@@ -5,7 +5,6 @@ import io.matriarch.candidate.internal.blocking.BlockingRequests;
 import io.matriarch.candidate.internal.blocking.TimeLimit;
 import io.matriarch.candidate.internal.election.CampaignGoal;
 import io.matriarch.candidate.internal.election.CandidateOptions;
-import io.matriarch.candidate.internal.election.ForeignZnodes;
 import io.matriarch.candidate.internal.session.ChangeSignal;
 import io.matriarch.candidate.internal.session.Session;
 import io.matriarch.candidate.internal.session.WatchScope;
@@ -17,7 +16,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.zookeeper.KeeperException;
-import org.apache.zookeeper.ZooKeeper;
 
 /** The permits of a semaphore. A lock orders the callers, and its holder waits for a free permit. Thread-safe. */
 public final class Permits {
@@ -25,26 +23,8 @@ public final class Permits {
     private final String path;
     private final int permits;
     private final QueuedLock queue;
-    private final String root;
-    private final Znodes znodes;
-
-    /** The children of the semaphore's path in one layout: the callers' queue and the permits. */
-    private enum Znodes {
-        MATRIARCH("/line", ZnodeNaming.WRITE, "/permits", ZnodeNaming.WRITE),
-        CURATOR("/locks", ZnodeNaming.CURATOR_MUTEX, "/leases", ZnodeNaming.CURATOR_LEASE);
-
-        private final String queue;
-        private final ZnodeNaming queueNaming;
-        private final String permits;
-        private final ZnodeNaming naming;
-
-        Znodes(String queue, ZnodeNaming queueNaming, String permits, ZnodeNaming naming) {
-            this.queue = queue;
-            this.queueNaming = queueNaming;
-            this.permits = permits;
-            this.naming = naming;
-        }
-    }
+    private final ZnodeNaming naming;
+    private final ForeignPermits foreign;
 
     public Permits(Session session, String path, int permits, LockLayout layout) {
         if (layout == LockLayout.KAZOO) {
@@ -55,71 +35,74 @@ public final class Permits {
             throw new IllegalArgumentException("a semaphore needs at least one permit, not " + permits);
         }
         this.session = session;
-        this.root = path;
-        this.znodes = layout == LockLayout.CURATOR ? Znodes.CURATOR : Znodes.MATRIARCH;
-        this.path = path + znodes.permits;
+        boolean isCurator = layout == LockLayout.CURATOR;
+        PermitLayout own = isCurator ? PermitLayout.CURATOR : PermitLayout.MATRIARCH;
+        this.path = path + "/" + own.permits();
         this.permits = permits;
-        this.queue = new QueuedLock(session, path + znodes.queue, znodes.queueNaming, false);
+        this.queue = new QueuedLock(session, path + "/" + own.queue(), own.queueNaming(), false);
+        this.naming = own.naming();
+        this.foreign = new ForeignPermits(session, path, isCurator ? PermitLayout.MATRIARCH : PermitLayout.CURATOR);
     }
 
     /** Waits for a permit, and returns empty after the timeout. */
     public Optional<LockGrant> tryAcquire(Duration timeout) throws InterruptedException {
         TimeLimit limit = new TimeLimit(session, timeout);
-        warnOfOtherLayout();
         while (true) {
             Optional<LockGrant> first = queue.tryAcquire(limit);
             if (first.isEmpty()) {
                 return Optional.empty();
             }
             LockGrant turn = first.get();
-            Optional<LockGrant> permit;
+            Optional<LockGrant> taken;
             try {
                 boolean hasRoom = awaitRoom(turn, limit);
                 if (hasRoom && !turn.isHeld()) {
                     turn.close();
                     continue; // outside the queue, this caller would lose every permit to those in it
                 }
-                permit = hasRoom ? take(limit) : Optional.empty();
+                taken = hasRoom ? take(limit) : Optional.empty();
             } catch (Throwable e) {
                 turn.undo();
                 throw e;
             }
-            if (permit.isPresent() && !turn.isHeld()) {
-                // Another caller may have had its turn in the meantime and taken the last permit.
-                permit.get().close();
+            if (taken.isEmpty()) {
+                turn.close();
+                return taken;
             }
-            turn.close();
-            if (permit.isEmpty() || permit.get().isHeld()) {
-                return permit;
+            if (!turn.isHeld()) {
+                // Another caller may have had its turn in the meantime and taken the last permit.
+                taken.get().close();
+                turn.close();
+                continue;
+            }
+            endTurn(turn, taken.get(), limit);
+            if (taken.get().isHeld()) {
+                return taken;
+            }
+            if (limit.isOver()) {
+                return Optional.empty();
             }
         }
     }
 
-    /** The layouts keep their permits under different paths, so {@link ForeignZnodes} cannot see the other one. Does not wait. */
-    private void warnOfOtherLayout() {
-        Znodes other = znodes == Znodes.CURATOR ? Znodes.MATRIARCH : Znodes.CURATOR;
-        ZooKeeper client = session.keeper().present();
-        if (client != null) {
-            client.exists(
-                    root + other.permits,
-                    false,
-                    (code, p, context, stat) -> {
-                        if (stat != null && stat.getNumChildren() > 0) {
-                            session.warn(ForeignZnodes.warning(
-                                    root, other.naming.family().description(), znodes.naming.family()));
-                        }
-                    },
-                    null);
+    /** Releases the turn, and looks for {@link ForeignPermits} in the same round trip. */
+    private void endTurn(LockGrant turn, LockGrant permit, TimeLimit limit) throws InterruptedException {
+        try {
+            CompletableFuture<Boolean> isPathOwn = foreign.isPathOwn();
+            turn.close();
+            if (!limit.awaitReply(isPathOwn) || !isPathOwn.join()) {
+                foreign.keepOrYield(permit, limit);
+            }
+        } catch (Throwable e) {
+            permit.undo();
+            throw e;
         }
     }
 
     /** No other permit blocks this one, because there was room. */
     private Optional<LockGrant> take(TimeLimit limit) throws InterruptedException {
         return QueuedLock.enter(
-                new CandidateOptions(path)
-                        .naming(znodes.naming)
-                        .privatePath()
-                        .goal(CampaignGoal.LEAD_ONCE, name -> false),
+                new CandidateOptions(path).naming(naming).rivals(foreign).goal(CampaignGoal.LEAD_ONCE, name -> false),
                 session,
                 limit,
                 () -> {});

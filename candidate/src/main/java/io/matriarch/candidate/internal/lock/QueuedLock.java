@@ -108,6 +108,8 @@ public final class QueuedLock {
 
     private Predicate<String> blocks() {
         // A reader also waits for names that it does not know.
-        return isShared ? name -> !naming.isNameOf(name) : CampaignSettings.ALL;
+        return isShared
+                ? name -> !ZnodeNaming.of(name).map(ZnodeNaming::isReader).orElse(false)
+                : CampaignSettings.ALL;
     }
 }

@@ -64,9 +64,13 @@ public final class ChildLists {
         new Listing(client, path, scope, then).start(false);
     }
 
-    /** Trusts an observed size of any age, so that a handover after a long leadership needs no extra round trip. */
-    public void listCandidates(ZooKeeper client, String path, BiConsumer<Code, List<String>> then) {
-        new Listing(client, path, null, then).start(true);
+    /**
+     * As {@link #list}, through the {@link ContenderFilter}. Without a watch, it trusts an observed size of any age, so that a handover
+     * after a long leadership needs no extra round trip.
+     */
+    public void listCandidates(
+            ZooKeeper client, String path, @Nullable WatchScope scope, BiConsumer<Code, List<String>> then) {
+        new Listing(client, path, scope, ContenderFilter.before(client, path, then)).start(scope == null);
     }
 
     /** For a caller that has just read the number of children. */

@@ -89,6 +89,7 @@ public final class FormerZnodes implements SessionKeeper.Preparation {
         childLists.listCandidates(
                 client,
                 parent,
+                null,
                 (code, names) -> listed.complete(
                         ResultCodes.isUnanswered(code)
                                 ? CompletableFuture.completedFuture(false)

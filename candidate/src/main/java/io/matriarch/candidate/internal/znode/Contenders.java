@@ -84,6 +84,18 @@ public final class Contenders {
         throw new IllegalArgumentException(name + " is not a candidate");
     }
 
+    /** The first name behind {@code name} that matches {@code isWanted}, or null. */
+    public @Nullable String after(String name, Predicate<String> isWanted) {
+        boolean isBehind = false;
+        for (Contender contender : inOrder) {
+            if (isBehind && isWanted.test(contender.name())) {
+                return contender.name();
+            }
+            isBehind |= contender.name().equals(name);
+        }
+        return null;
+    }
+
     /** All names ahead of {@code name}, in order. */
     public List<String> allBefore(String name) {
         List<String> names = names();

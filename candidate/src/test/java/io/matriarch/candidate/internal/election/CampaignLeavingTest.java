@@ -32,7 +32,7 @@ class CampaignLeavingTest extends CampaignSteps {
         step(shared, new CampaignEvent.Disconnected());
         assertThat(step(shared, new CampaignEvent.CloseRequested())).isEmpty();
         step(shared, new CampaignEvent.Connected(SESSION, TIMEOUT));
-        String own = "_c_00000000-0000-0000-0000-000000000002-candidate-0000000003";
+        String own = "_c_00000000-0000-0000-0000-000000000002-candidate-latch-0000000003";
         assertThat(step(shared, new CampaignEvent.Listed(generation, Code.OK, List.of(own))))
                 .last()
                 .isEqualTo(new CampaignEffect.Withdraw(generation, "/race/" + own, true));
@@ -83,7 +83,7 @@ class CampaignLeavingTest extends CampaignSteps {
     void steppingAsideForAnUnknownCandidate_keepsLeading() {
         Lease lease = lead();
         step(new CampaignEvent.StepAsideRequested("nobody"));
-        List<CampaignEffect> effects = listed(OWN, "y-0000000008");
+        List<CampaignEffect> effects = listed(OWN, "_c_y-candidate-0000000008");
         assertThat(reason(effects)).isEmpty();
         assertThat(effects.get(0))
                 .isEqualTo(notified(CandidacyEvent.Warning.of(
@@ -120,7 +120,7 @@ class CampaignLeavingTest extends CampaignSteps {
 
         Campaign preemptible = campaign(new CampaignSettings(
                 "/race", ZnodeNaming.CANDIDATE, 1, true, CampaignGoal.LEAD, true, CampaignSettings.ALL));
-        String own = "_c_00000000-0000-0000-0000-000000000002-p1-candidate-0000000003";
+        String own = "_c_00000000-0000-0000-0000-000000000002-p1-candidate-latch-0000000003";
         step(preemptible, new CampaignEvent.Connected(SESSION, TIMEOUT));
         step(preemptible, new CampaignEvent.Listed(generation, Code.OK, List.of(own)));
         step(preemptible, new CampaignEvent.OwnNodeRead(generation, Code.OK, SESSION, TOKEN));
@@ -138,7 +138,7 @@ class CampaignLeavingTest extends CampaignSteps {
     void campaignForOneLeadership_endsWithIt() {
         Campaign once = campaign(new CampaignSettings(
                 "/race", ZnodeNaming.WRITE, 0, false, CampaignGoal.LEAD_ONCE, false, CampaignSettings.ALL));
-        String own = "_c_00000000-0000-0000-0000-000000000002-write-0000000003";
+        String own = "_c_00000000-0000-0000-0000-000000000002-write-__WRIT__0000000003";
         step(once, new CampaignEvent.Connected(SESSION, TIMEOUT));
         step(once, new CampaignEvent.Listed(generation, Code.OK, List.of(own)));
         step(once, new CampaignEvent.OwnNodeRead(generation, Code.OK, SESSION, TOKEN));

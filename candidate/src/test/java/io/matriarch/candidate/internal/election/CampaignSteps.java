@@ -11,7 +11,7 @@ class CampaignSteps {
     static final long SESSION = 0x7001;
     static final int TIMEOUT = 8000;
     static final long TOKEN = 0x100000005L;
-    static final String OWN_PREFIX = "_c_00000000-0000-0000-0000-000000000001-candidate-";
+    static final String OWN_PREFIX = "_c_00000000-0000-0000-0000-000000000001-candidate-latch-";
     static final String OWN = OWN_PREFIX + "0000000007";
     static final String OWN_PATH = "/race/" + OWN;
 

@@ -100,6 +100,6 @@ class CampaignTenureTest extends CampaignSteps {
         step(new CampaignEvent.Connected(0x7003, TIMEOUT));
         assertThat(listed(OWN))
                 .containsExactly(new CampaignEffect.CreateNode(
-                        generation, "/race/_c_00000000-0000-0000-0000-000000000002-candidate-"));
+                        generation, "/race/_c_00000000-0000-0000-0000-000000000002-candidate-latch-"));
     }
 }

@@ -147,11 +147,11 @@ class CampaignTest extends CampaignSteps {
     @Test
     void notFirst_watchesOnlyItsPredecessor_andSendsNothingUntilItIsGone() {
         connected();
-        assertThat(listed("_c_y-candidate-0000000009", "z-0000000006", OWN, "a-0000000005"))
-                .contains(new CampaignEffect.ReadPredecessor(generation, "/race/z-0000000006"));
+        assertThat(listed("_c_y-candidate-0000000009", "_c_z-latch-0000000006", OWN, "a-0000000005"))
+                .contains(new CampaignEffect.ReadPredecessor(generation, "/race/_c_z-latch-0000000006"));
         assertThat(step(new CampaignEvent.PredecessorRead(generation, Code.OK)))
                 .containsExactly(
-                        notified(new CandidacyEvent.Waiting(OWN_PATH, "/race/z-0000000006")),
+                        notified(new CandidacyEvent.Waiting(OWN_PATH, "/race/_c_z-latch-0000000006")),
                         new CampaignEffect.ReadOwnNode(generation, OWN_PATH));
         assertThat(ownRead()).isEmpty();
         assertThat(campaign.deadlineNanos()).isEqualTo(Deadline.NEVER);

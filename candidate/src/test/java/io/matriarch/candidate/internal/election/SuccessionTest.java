@@ -16,7 +16,7 @@ class SuccessionTest {
     private static final int TIMEOUT = 8000;
     private static final long TOKEN = 0x100000005L;
     private static final String LEADER = "_c_y-candidate-0000000006";
-    private static final String OWN = "_c_00000000-0000-0000-0000-000000000001-candidate-0000000007";
+    private static final String OWN = "_c_00000000-0000-0000-0000-000000000001-candidate-latch-0000000007";
     private static final String OWN_PATH = "/race/" + OWN;
 
     private int uuids;
@@ -159,7 +159,7 @@ class SuccessionTest {
         confirmed();
         step(new CampaignEvent.SessionExpired());
         step(new CampaignEvent.Connected(SESSION + 1, TIMEOUT));
-        String second = "_c_00000000-0000-0000-0000-000000000002-candidate-0000000008";
+        String second = "_c_00000000-0000-0000-0000-000000000002-candidate-latch-0000000008";
         assertThat(isLeading(listed(second))).isFalse();
         assertThat(isLeading(step(new CampaignEvent.OwnNodeRead(generation, Code.OK, SESSION + 1, TOKEN + 9))))
                 .isFalse();

@@ -48,7 +48,10 @@ class OperatorNamesTest {
                 assertThat(name).matches("[\\w.~@-]+");
                 assertThat(Stream.of(ZnodeNaming.values()).filter(any -> any.isNameOf(name)))
                         .as(name)
-                        .containsExactly(naming);
+                        .contains(naming)
+                        .containsExactlyElementsOf(Stream.of(ZnodeNaming.values())
+                                .filter(any -> any.isNameOf(naming.prefix(new UUID(0, 0), 0, null)))
+                                .toList());
                 assertThat(ZnodeNaming.priorityOf(name)).as(name).isEqualTo(i % 3);
                 assertThat(SequenceNumber.of(name)).as(name).isEqualTo(42);
                 assertThat(ProcessIdentity.inName(name).map(ProcessIdentity::pid))
