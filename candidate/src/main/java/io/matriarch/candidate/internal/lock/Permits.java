@@ -47,6 +47,9 @@ public final class Permits {
     /** Waits for a permit, and returns empty after the timeout. */
     public Optional<LockGrant> tryAcquire(Duration timeout) throws InterruptedException {
         TimeLimit limit = new TimeLimit(session, timeout);
+        if (LocalLocks.of(session).isEnabled()) {
+            return LocalLocks.of(session).tryAcquire(path, false, permits, limit);
+        }
         while (true) {
             Optional<LockGrant> first = queue.tryAcquire(limit);
             if (first.isEmpty()) {

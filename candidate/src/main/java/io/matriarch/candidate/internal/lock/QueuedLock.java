@@ -45,7 +45,9 @@ public final class QueuedLock {
     Optional<LockGrant> tryAcquire(TimeLimit limit) throws InterruptedException {
         WriteLocks writeLocks = WriteLocks.of(session);
         Optional<LockGrant> held = isShared ? writeLocks.shareWithReader(path) : Optional.empty();
-        if (held.isEmpty()) {
+        if (held.isEmpty() && LocalLocks.of(session).isEnabled()) {
+            held = LocalLocks.of(session).tryAcquire(path, isShared, 1, limit);
+        } else if (held.isEmpty()) {
             LockWaiters waiters = LockWaiters.of(session);
             try (LockWaiters.Ticket ticket = isShared ? waiters.joinShared(path) : waiters.join(path)) {
                 if (ticket.awaitTurn(limit)) {
