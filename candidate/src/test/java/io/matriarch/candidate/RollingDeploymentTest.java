@@ -61,8 +61,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * The libraries of commits 2143cacb, 5d536485 and 270a3c15 each share every recipe with the current one on one server, as in a rolling
- * deployment or a rollback. All run the same application, which is compiled against the oldest API; see {@link LibraryVersions}.
+ * Each earlier library, up to release 0.3.0, shares every recipe with the current one on one server, as in a rolling deployment or a
+ * rollback. All run the same application, which is compiled against the oldest API; see {@link LibraryVersions}.
  */
 @Timeout(120)
 @Execution(ExecutionMode.CONCURRENT) // each test has its own path, and mostly waits
@@ -96,7 +96,9 @@ class RollingDeploymentTest {
         V3_THEN_NEW(Version.V3, Version.NEW),
         NEW_THEN_V3(Version.NEW, Version.V3),
         V4_THEN_NEW(Version.V4, Version.NEW),
-        NEW_THEN_V4(Version.NEW, Version.V4);
+        NEW_THEN_V4(Version.NEW, Version.V4),
+        V5_THEN_NEW(Version.V5, Version.NEW),
+        NEW_THEN_V5(Version.NEW, Version.V5);
 
         final Version first;
         final Version second;
@@ -118,7 +120,7 @@ class RollingDeploymentTest {
     @ParameterizedTest(name = "{0}")
     @EnumSource(
             value = Version.class,
-            names = {"V1", "V2", "V3", "V4"})
+            names = {"V1", "V2", "V3", "V4", "V5"})
     @interface EachOldVersion {}
 
     /** Runs a test for each version that ignores the requests of operators. */

@@ -26,18 +26,20 @@ import javax.tools.ToolProvider;
  * git archive --format=zip -9 -o candidate/src/test/resources/rolling/candidate-COMMIT.zip COMMIT:candidate/src/main
  * </pre>
  *
- * <p>From layout 4 on, the library also contains {@code keys/src/main}, which is archived in the same way.
+ * <p>V4 also needs {@code keys/src/main}, which is archived in the same way. From V5 on, the build copies those sources into the library.
+ * Add the content of its {@code target/generated-sources/keys} to the archive, below {@code java/}.
  */
 public final class LibraryVersions implements AutoCloseable {
     private static final Path DRIVER_SOURCE =
             Path.of("src/test/java/io/matriarch/candidate/rolling/ApplicationDriver.java");
 
-    /** A version of the library, named after its znode layout. */
+    /** A version of the library. V4 is release 0.2.0, and V5 is 0.3.0. */
     public enum Version {
         V1,
         V2,
         V3,
         V4,
+        V5,
         NEW
     }
 
@@ -53,6 +55,7 @@ public final class LibraryVersions implements AutoCloseable {
         Path v4 = directory.resolve("v4");
         compileArchive(archive("keys-065a23c2"), classPath, v4);
         loaders.put(Version.V4, load("065a23c2", v4, driver, v4 + File.pathSeparator + classPath));
+        loaders.put(Version.V5, load("4041c716", directory.resolve("v5"), driver, classPath));
         compile(List.of(DRIVER_SOURCE), directory.resolve("v1") + File.pathSeparator + classPath, driver);
         loaders.put(Version.NEW, new ChildFirstLoader(driver.toUri().toURL()));
     }
