@@ -22,7 +22,6 @@ final class KillableCandidate {
     public static void main(String[] args) throws Exception {
         if (args[0].equals("matriarch")) {
             ElectionSession session = ElectionSession.builder(args[1])
-                    .ownWitness()
                     .onLastWillChange(isLeft -> System.out.println(isLeft ? "will" : "no will"))
                     .start();
             Candidacy candidacy = session.candidacy(args[2])

@@ -30,6 +30,8 @@ interface MeasuredCandidate {
             MeasuredCandidate enter(String servers, String path, int timeoutMillis, LongConsumer leadsAt) {
                 Candidacy candidacy = Candidacy.builder(servers, path)
                         .sessionTimeout(Duration.ofMillis(timeoutMillis))
+                        .ownWitness(false) // no process is killed here, and a shell would take CPU time from the
+                        // measurement
                         .executor(THREADS)
                         .listener(event -> {
                             if (event instanceof CandidacyEvent.Leading) {

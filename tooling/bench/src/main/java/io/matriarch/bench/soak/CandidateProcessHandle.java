@@ -79,12 +79,12 @@ final class CandidateProcessHandle extends CandidateHost {
         return options;
     }
 
-    /** Sends SIGKILL. The candidates' sessions stay alive on the servers. */
+    /** Sends SIGKILL. The last will can let a successor lead before this method continues. */
     @Override
     void kill() {
         Process killed = running();
-        killed.destroyForcibly();
         long at = System.nanoTime();
+        killed.destroyForcibly();
         try {
             killed.waitFor();
         } catch (InterruptedException e) {
