@@ -30,7 +30,7 @@
     <dependency><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.apache.curator</groupId><artifactId>curator-recipes</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.apache.curator</groupId><artifactId>curator-x-discovery</artifactId><scope>test</scope></dependency>
-    <!-- For the outbox example. -->
+    <!-- For the examples of the guide. -->
     <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.mariadb.jdbc</groupId><artifactId>mariadb-java-client</artifactId><scope>test</scope></dependency>
@@ -100,6 +100,20 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- The frameworks and brokers of GuideFaults, which compiles its programs when it runs. Use it with the profile faults. -->
+      <id>guide-soak</id>
+      <dependencies>
+        <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-spring-boot-starter</artifactId><version>${project.version}</version><scope>test</scope></dependency>
+        <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter</artifactId><version>${spring-boot.former}</version><scope>test</scope></dependency>
+        <dependency><groupId>org.springframework</groupId><artifactId>spring-jdbc</artifactId><version>${spring.former}</version><scope>test</scope></dependency>
+        <dependency><groupId>org.springframework</groupId><artifactId>spring-jms</artifactId><version>${spring.former}</version><scope>test</scope></dependency>
+        <dependency><groupId>org.springframework.kafka</groupId><artifactId>spring-kafka</artifactId><version>${spring-kafka.former}</version><scope>test</scope></dependency>
+        <dependency><groupId>org.apache.activemq</groupId><artifactId>activemq-broker</artifactId><version>${activemq.version}</version><scope>test</scope></dependency>
+        <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka.former}</version><scope>test</scope></dependency>
+        <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka_2.13</artifactId><version>${kafka.former}</version><scope>test</scope></dependency>
+      </dependencies>
     </profile>
     <profile>
       <!-- Tests with each supported ZooKeeper release: the classes named *Matrix. -->

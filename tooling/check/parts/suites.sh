@@ -89,9 +89,15 @@ faults() {
         need_namespaces
         need gcc
     fi
-    if [ "$1" = OutboxFaults ]; then need_databases; fi
     ready anyway
     maven verify tooling/compat -Pfaults -Dtest=none -Dit.test="$(classes Faults "$1")" "${@:2}"
+}
+
+first_examples() {
+    need_databases
+    need gcc
+    ready
+    faults "$1" -Pguide-soak -Dguide.seed="$2" -Dguide.logs="$CHECK_OUTPUT"
 }
 
 matrix() {

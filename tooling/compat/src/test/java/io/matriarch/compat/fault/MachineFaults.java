@@ -41,7 +41,7 @@ public final class MachineFaults {
     }
 
     /** A sound machine, whose files are in this directory; it is made if missing. */
-    static MachineFaults in(Path directory) throws IOException {
+    public static MachineFaults in(Path directory) throws IOException {
         Files.createDirectories(directory);
         Path library = directory.resolve("machine_faults.so").toAbsolutePath();
         assumeTrue(ProcessCommand.find("cc").isPresent(), "needs a C compiler");
@@ -69,7 +69,7 @@ public final class MachineFaults {
     }
 
     /** The wall clock jumps to where it is so far ahead of the real one; negative: behind. */
-    void clockAhead(Duration ahead) {
+    public void clockAhead(Duration ahead) {
         numbers.putLong(CLOCK_AHEAD_NANOS, ahead.toNanos());
     }
 
