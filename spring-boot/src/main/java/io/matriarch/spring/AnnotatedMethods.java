@@ -11,9 +11,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.Aware;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.Lifecycle;
+import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.GenericApplicationListener;
 import org.springframework.context.event.SmartApplicationListener;
 import org.springframework.core.Ordered;
@@ -21,6 +23,7 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -40,6 +43,13 @@ record AnnotatedMethods(Map<Method, LeaderOnly> guarded, Map<Method, ScheduledOn
     /** Spring calls these methods on the bean itself, not on its proxy. */
     private static final List<String> CALLBACKS =
             List.of("jakarta.annotation.PostConstruct", "jakarta.annotation.PreDestroy");
+
+    /** Spring calls these setters on the bean itself too. */
+    private static final List<String> INJECTIONS = List.of(
+            "org.springframework.beans.factory.annotation.Autowired",
+            "org.springframework.beans.factory.annotation.Value",
+            "jakarta.annotation.Resource",
+            "jakarta.inject.Inject");
 
     /** @throws IllegalStateException with the method, the problem and the fix */
     static AnnotatedMethods of(Class<?> type) {
@@ -65,25 +75,33 @@ record AnnotatedMethods(Map<Method, LeaderOnly> guarded, Map<Method, ScheduledOn
                 jobs.put(method, job);
             } else if (leaderOnly != null) {
                 reject(LeaderOnly.class, method, guardProblem(type, method));
+                reject(LeaderOnly.class, method, declarationProblem(type, method, leaderOnly));
                 guarded.put(method, leaderOnly);
             }
         }
         if (!guarded.isEmpty()) {
-            rejectSelfInvocations(type, guarded.keySet());
+            new SelfInvocations(type, guarded).reject(List.of(methodsOf(type)), one -> isCalledBySpring(type, one));
         }
         return guarded.isEmpty() && jobs.isEmpty() ? NONE : new AnnotatedMethods(guarded, jobs);
     }
 
-    /** Checks the methods that Spring calls on every instance. */
-    private static void rejectSelfInvocations(Class<?> type, Set<Method> guarded) {
-        SelfInvocations calls = new SelfInvocations(type);
-        for (Method caller : methodsOf(type)) {
-            if (!guarded.contains(caller) && (has(caller, SCHEDULED) || has(caller, EVENT_LISTENER))) {
-                String problem = describe(caller) + " calls it through 'this', which bypasses the guard."
-                        + " Annotate the caller with @LeaderOnly, or move the method to another bean.";
-                calls.reachedFrom(caller, guarded).ifPresent(target -> reject(LeaderOnly.class, target, problem));
-            }
-        }
+    /** Whether the annotation is on a timer or a listener, or on its class. */
+    static boolean isAnnotated(Class<?> type, Method method) {
+        return AnnotatedElementUtils.hasAnnotation(method, LeaderOnly.class)
+                || AnnotatedElementUtils.hasAnnotation(type, LeaderOnly.class);
+    }
+
+    static boolean isAsync(Class<?> type, Method method) {
+        return has(method, ASYNC)
+                || MergedAnnotations.from(type, SearchStrategy.TYPE_HIERARCHY).isPresent(ASYNC);
+    }
+
+    private static boolean isCalledBySpring(Class<?> type, Method method) {
+        return Stream.of(SCHEDULED, EVENT_LISTENER, BEAN, ScheduledOnce.class.getName())
+                        .anyMatch(annotation -> has(method, annotation))
+                || isCallback(type, method)
+                || isInjection(type, method)
+                || !Dispatcher.declaredBy(type, method).isEmpty();
     }
 
     private static Method[] methodsOf(Class<?> type) {
@@ -133,8 +151,8 @@ record AnnotatedMethods(Map<Method, LeaderOnly> guarded, Map<Method, ScheduledOn
         return !Modifier.isPrivate(modifiers)
                 && !Modifier.isStatic(modifiers)
                 && !ReflectionUtils.isObjectMethod(method)
-                && !isCallback(method)
-                && !Triggers.overrides(type, method, DisposableBean.class)
+                && !isCallback(type, method)
+                && !isInjection(type, method)
                 && !isSpringMetadata(type, method);
     }
 
@@ -168,11 +186,34 @@ record AnnotatedMethods(Map<Method, LeaderOnly> guarded, Map<Method, ScheduledOn
             return "it returns " + method.getReturnType().getName() + ", and a skipped call has no result."
                     + " Return void or Optional.";
         }
-        if (isCallback(method)) {
-            return "Spring calls lifecycle callbacks on every instance."
+        if (isCallback(type, method)) {
+            return "Spring calls lifecycle callbacks on every instance, and never while it leads."
                     + " Use an @EventListener for CandidacyEvent.Leading or CandidacyEvent.SteppedDown.";
         }
         return null;
+    }
+
+    private static @Nullable String declarationProblem(Class<?> type, Method method, LeaderOnly annotation) {
+        if (annotation.throwIfSkipped() && annotation.returnIfSkipped()) {
+            return "throwIfSkipped and returnIfSkipped are both set. Remove one.";
+        }
+        Set<Dispatcher> dispatchers = Dispatcher.declaredBy(type, method);
+        if (dispatchers.containsAll(Set.of(Dispatcher.KAFKA, Dispatcher.RABBIT))) {
+            return "Kafka and RabbitMQ need different exceptions to take a message back. Write one method for each.";
+        }
+        if (!dispatchers.isEmpty() && annotation.returnIfSkipped() && has(method, LeaderOnly.class.getName())) {
+            return "a listener or handler that returns reports success, so it is never skipped. Remove returnIfSkipped."
+                    + " For other callers, move the work to a method of another bean.";
+        }
+        return dispatchers.stream().anyMatch(Dispatcher::acknowledges) ? listenerProblem(type, method) : null;
+    }
+
+    /** Checks a method that consumes messages. */
+    static @Nullable String listenerProblem(Class<?> type, Method method) {
+        return isAsync(type, method)
+                ? "with @Async, a message is acknowledged before it is handled, and is lost when the leadership ends."
+                        + " Remove @Async from the method and its class. For more threads, set the listener's concurrency."
+                : null;
     }
 
     private static @Nullable String jobProblem(Class<?> type, Method method, boolean isGuarded) {
@@ -182,8 +223,7 @@ record AnnotatedMethods(Map<Method, LeaderOnly> guarded, Map<Method, ScheduledOn
         if (has(method, SCHEDULED)) {
             return "@Scheduled would also run it on every instance. Move the schedule to @ScheduledOnce.";
         }
-        if (has(method, ASYNC)
-                || MergedAnnotations.from(type, SearchStrategy.TYPE_HIERARCHY).isPresent(ASYNC)) {
+        if (isAsync(type, method)) {
             return "with @Async the work would outlive its run. Remove @Async: each job has its own thread.";
         }
         if (method.getReturnType() != void.class) {
@@ -199,9 +239,19 @@ record AnnotatedMethods(Map<Method, LeaderOnly> guarded, Map<Method, ScheduledOn
         return null;
     }
 
-    private static boolean isCallback(Method method) {
+    private static boolean isCallback(Class<?> type, Method method) {
         return CALLBACKS.stream().anyMatch(annotation -> has(method, annotation))
-                || (method.getParameterCount() == 0 && method.getName().equals("afterPropertiesSet"));
+                || (method.getParameterCount() == 0 && method.getName().equals("afterPropertiesSet"))
+                || Stream.of(DisposableBean.class, Lifecycle.class, SmartLifecycle.class)
+                        .anyMatch(contract -> Triggers.overrides(type, method, contract));
+    }
+
+    private static boolean isInjection(Class<?> type, Method method) {
+        return INJECTIONS.stream().anyMatch(annotation -> has(method, annotation))
+                || ClassUtils.getAllInterfacesForClassAsSet(type).stream()
+                        .filter(contract -> Aware.class.isAssignableFrom(contract)
+                                && contract.getName().startsWith("org.springframework."))
+                        .anyMatch(contract -> Triggers.overrides(type, method, contract));
     }
 
     /** Finds repeated annotations and meta-annotations too. */

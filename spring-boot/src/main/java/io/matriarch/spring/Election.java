@@ -41,9 +41,6 @@ final class Election {
     /** The pause before a leader rejoins after an event listener has failed to start its work. */
     private static final Duration REST_AFTER_FAILURE = Duration.ofSeconds(5);
 
-    /** The longest that a former leader keeps its znode for a subscription's last record. A container takes a second to stop. */
-    private static final Duration PROGRESS_TIMEOUT = Duration.ofSeconds(3);
-
     private final RunningCalls running;
     private final Listener listener;
     private final @Nullable Candidacy followed;
@@ -197,10 +194,6 @@ final class Election {
 
     private boolean hasStoppedContainers() {
         return containers.stream().allMatch(LeaderContainer::isStopped);
-    }
-
-    private boolean hasStoredProgress() {
-        return containers.stream().allMatch(LeaderContainer::hasStoredProgress);
     }
 
     /** Whether a call is inside {@code System.exit}. If it is a listener, its container cannot stop. */
@@ -410,7 +403,6 @@ final class Election {
             listenerThread = null;
             if (event instanceof CandidacyEvent.SteppedDown down) {
                 awaitCalls(down.leadership());
-                Monitors.poll(this::hasStoredProgress, System.nanoTime() + PROGRESS_TIMEOUT.toNanos());
             }
         }
     }

@@ -17,6 +17,7 @@ import org.springframework.util.function.SingletonSupplier;
 /** Connects the {@link GuardedMethod}s of an application to its elections and its scheduler, which are created after the first beans. */
 final class Guard {
     private final ConfigurableListableBeanFactory beans;
+    private final GuardedListenerFactory listeners;
     private final Supplier<Elections> elections;
     private final Supplier<RunningCalls> running;
     private final Supplier<Optional<TransactionFence>> fence;
@@ -28,6 +29,7 @@ final class Guard {
 
     Guard(ConfigurableListableBeanFactory beans) {
         this.beans = beans;
+        this.listeners = beans.getBean(GuardedListenerFactory.BEAN, GuardedListenerFactory.class);
         this.elections = SingletonSupplier.of(() -> beans.getBean(Elections.class));
         this.running = SingletonSupplier.of(() -> beans.getBean(RunningCalls.class));
         // By name, because the class needs spring-tx.
@@ -42,6 +44,10 @@ final class Guard {
 
     ListenerContainers containers() {
         return containers;
+    }
+
+    GuardedListenerFactory listeners() {
+        return listeners;
     }
 
     Optional<Election> election(String name) {
@@ -82,8 +88,8 @@ final class Guard {
         return Objects.requireNonNullElse(beans.resolveEmbeddedValue(text), "");
     }
 
-    /** Explains a direct call that was skipped. Empty if the caller has only lost its own lease. */
-    Optional<String> whyWorkIsLost() {
+    /** Explains a skipped direct call that would be skipped on every instance. Empty for any other call. */
+    Optional<String> whyNoInstanceRuns() {
         if (election(Elections.DEFAULT)
                 .filter(Election::isPublishingSteppedDown)
                 .isPresent()) {
@@ -94,15 +100,7 @@ final class Guard {
             return Optional.of("during startup, before this instance can lead. The call is not repeated."
                     + " Make it from a runner that is annotated with @LeaderOnly.");
         }
-        Call outer = Call.current();
-        if (outer != null) {
-            return outer.hasLostLease()
-                    ? Optional.empty()
-                    : Optional.of("from a job or a method with another election, whose leader can be another instance."
-                            + " Remove @LeaderOnly from the called method.");
-        }
-        return Optional.of("because this instance does not lead. The call is not passed to the leader."
-                + " If the caller handles a request or a message, annotate the caller with @LeaderOnly.");
+        return Optional.empty();
     }
 
     /** Fences the transactions that the caller of a guarded method has begun, if fencing is enabled. */

@@ -1,6 +1,7 @@
 package io.matriarch.spring;
 
 import java.lang.reflect.Method;
+import java.util.Collections;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -25,21 +26,26 @@ final class GuardedMethod {
     /** The attribute of an invocation that holds its {@link Origin}, {@link HandlerCall} or {@link StartupCalls.StartupCall}. */
     private static final String ORIGIN = GuardedMethod.class.getName();
 
+    private static final Object UNKNOWN_EVENT = new Object();
+
     private enum Origin {
         EXEMPT_EVENT,
+        EVENT,
         TIMER,
-        REPEATED_STARTUP_STEP,
-        OTHER
+        /** A call by the application's own code. */
+        DIRECT
     }
 
+    private final Class<?> type;
     private final Method method;
     private final String electionName;
+    private final LeaderOnly annotation;
     private final Triggers triggers;
     private final Guard guard;
     private final @Nullable MissedTick missedTick;
     private final Set<Dispatcher> dispatchers;
-    private final boolean throwsIfSkipped;
-    private final boolean isScheduled;
+    private final boolean isAsync;
+    private final boolean hasUnannouncedTimer;
 
     /** The {@link Call} or the {@link Origin#EXEMPT_EVENT} with which the thread has passed {@link #invoke}. */
     @SuppressWarnings("ThreadLocalUsage") // removed after each call
@@ -49,27 +55,20 @@ final class GuardedMethod {
 
     private final Set<String> reportedReasons = ConcurrentHashMap.newKeySet();
 
-    /** Whether the log already says that calls are lost. */
-    private final boolean hasStartupWarning;
-
     GuardedMethod(
-            Class<?> type,
-            Method method,
-            String electionName,
-            boolean throwsIfSkipped,
-            Triggers triggers,
-            Guard guard) {
-        this.throwsIfSkipped = throwsIfSkipped;
+            Class<?> type, Method method, String electionName, LeaderOnly annotation, Triggers triggers, Guard guard) {
+        this.type = type;
         this.method = method;
         this.electionName = electionName;
+        this.annotation = annotation;
         this.triggers = triggers;
         this.guard = guard;
         this.missedTick = triggers.timer()
                 .map(timer -> new MissedTick(method, electionName, guard.resolve(timer.scheduler()), guard))
                 .orElse(null);
-        this.hasStartupWarning = !triggers.warnings(electionName).isEmpty();
-        this.isScheduled = triggers.isScheduled();
         this.dispatchers = Dispatcher.declaredBy(type, method);
+        this.isAsync = AnnotatedMethods.isAsync(type, method);
+        this.hasUnannouncedTimer = triggers.isScheduled() && !TimerPostProcessor.announcesAllTimers(guard.beans());
     }
 
     Method method() {
@@ -92,6 +91,14 @@ final class GuardedMethod {
         if (origin instanceof HandlerCall handlerCall) {
             return handlerCall.enter(invocation::proceed);
         }
+        if (origin == Origin.DIRECT && isAsync && throwsIfSkipped()) {
+            // The caller would not see an exception on the worker thread.
+            Optional<Election> election = guard.election(electionName);
+            if (election.map(one -> one.admission(Election.Work.DIRECT)).isEmpty()) {
+                election.ifPresent(Election::countSkippedCall);
+                reportSkippedCall();
+            }
+        }
         boolean proceeds = origin instanceof StartupCalls.StartupCall call
                 ? guard.startupCalls(electionName).enter(call)
                 : origin != Origin.TIMER || missedTick == null || missedTick.enter();
@@ -103,21 +110,24 @@ final class GuardedMethod {
         if (repeated != null) {
             return repeated;
         }
-        Object event = triggers.event(invocation.getArguments());
-        if (triggers.isExemptDelivery(event)) {
-            return Origin.EXEMPT_EVENT;
+        Delivery delivery = Delivery.take(type, method);
+        if (delivery == null) {
+            Set<Dispatcher> all = guard.containers().dispatchersOf(this, dispatchers);
+            if (!all.isEmpty()) {
+                return new HandlerCall(this, Collections.min(all), guard);
+            }
+            delivery = assumedDelivery(invocation.getArguments());
         }
-        if (isScheduled && triggers.isTimerCall()) {
+        Object event = delivery == null ? null : Triggers.payloadOf(delivery.event());
+        if (delivery != null && event == null) {
             return Origin.TIMER;
         }
-        Optional<Dispatcher> dispatcher =
-                Dispatcher.callingOneOf(guard.containers().dispatchersOf(this, dispatchers));
-        if (dispatcher.isPresent()) {
-            return new HandlerCall(this, dispatcher.get(), guard);
+        if (event != null && triggers.isExempt(event.getClass())) {
+            return Origin.EXEMPT_EVENT;
         }
         Object step = triggers.startupStep(event, guard.beans());
         if (step == null || !startupSteps.add(step)) {
-            return step == null ? Origin.OTHER : Origin.REPEATED_STARTUP_STEP;
+            return event == null ? Origin.DIRECT : Origin.EVENT;
         }
         // The outermost proxy may implement only interfaces.
         Method called = ClassUtils.getInterfaceMethodIfPossible(
@@ -126,6 +136,14 @@ final class GuardedMethod {
         Object[] arguments = invocation.getArguments().clone();
         return new StartupCalls.StartupCall(
                 this, method, () -> AopUtils.invokeJoinpointUsingReflection(proxy, called, arguments));
+    }
+
+    /** Where Spring's calls cannot be announced, every call counts as one of them. */
+    private @Nullable Delivery assumedDelivery(@Nullable Object[] arguments) {
+        if (triggers.implementsListener() || !guard.listeners().announces(method)) {
+            return new Delivery(method, arguments.length == 0 ? UNKNOWN_EVENT : arguments[0]);
+        }
+        return hasUnannouncedTimer ? new Delivery(method, null) : null;
     }
 
     @Nullable
@@ -186,11 +204,11 @@ final class GuardedMethod {
         if (origin instanceof StartupCalls.StartupCall call) {
             return guard.startupCalls(electionName).invoke(call, body);
         }
-        Election.Work work = origin == Origin.OTHER ? Election.Work.DIRECT : Election.Work.NEW;
+        Election.Work work = origin == Origin.TIMER ? Election.Work.NEW : Election.Work.DIRECT;
         Object result = guard.invoke(electionName, work, origin == Origin.TIMER ? () -> runForTimer(body) : body);
         if (result == Election.Skipped.CALL && origin == Origin.TIMER && missedTick != null) {
             missedTick.keep(invocation.getProxy());
-        } else if (result == Election.Skipped.CALL && origin == Origin.OTHER && !triggers.isListener()) {
+        } else if (result == Election.Skipped.CALL && origin == Origin.DIRECT) {
             reportSkippedCall();
         }
         return result;
@@ -211,12 +229,18 @@ final class GuardedMethod {
         }
     }
 
+    /** The caller of a {@code void} method cannot see that it was skipped, so only the annotation can permit that. */
+    private boolean throwsIfSkipped() {
+        return annotation.throwIfSkipped() || (method.getReturnType() == void.class && !annotation.returnIfSkipped());
+    }
+
     private void reportSkippedCall() {
-        if (throwsIfSkipped) {
-            throw new NotLeaderException(method, null);
+        if (throwsIfSkipped()) {
+            String advice = ". If this call may be dropped, add returnIfSkipped = true to @LeaderOnly.";
+            throw new NotLeaderException(method, annotation.throwIfSkipped() ? "" : advice, null);
         }
-        guard.whyWorkIsLost()
-                .filter(reason -> !hasStartupWarning && reportedReasons.add(reason))
+        guard.whyNoInstanceRuns()
+                .filter(reportedReasons::add)
                 .ifPresent(reason -> LOG.warn("Skipped a call of @LeaderOnly method "
                         + AnnotatedMethods.describe(method) + " " + reason + " This is logged once."));
     }

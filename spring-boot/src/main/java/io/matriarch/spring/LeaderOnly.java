@@ -7,13 +7,14 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Runs a method only on the instance that leads. On other instances a call returns immediately.
+ * Runs a method only on the instance that leads.
  *
  * <p>The calling thread is interrupted when leadership ends. This instance keeps its znode until the method has returned, so another
  * instance takes over earlier only if the session expires. {@link CurrentLeadership} provides the fencing token.
  *
  * <p>The method must return {@code void} or {@link java.util.Optional} (empty if the call is skipped), and must not be private, static
- * or final. Otherwise the application does not start. As with {@code @Transactional}, a call through {@code this} bypasses the guard.
+ * or final. A {@code void} method needs {@link #throwIfSkipped} or {@link #returnIfSkipped}, unless it is a timer, a listener, a runner
+ * or a handler. A call through {@code this} must come from a guarded method of the same election. Otherwise the application does not start.
  *
  * <p>Two kinds of calls are made later instead of being skipped. A runner or a listener for a startup event runs when this instance first
  * leads. The last skipped call of a {@code fixedDelay} or {@code fixedRate} timer is made when this instance becomes the leader.
@@ -40,11 +41,14 @@ public @interface LeaderOnly {
     String value() default "";
 
     /**
-     * Whether a direct call on a follower throws an {@link IllegalStateException} instead of returning. Timers, event listeners and runners
-     * are not affected. A message listener that lets the exception pass uses up a delivery attempt.
+     * Whether a call by other code throws an {@link IllegalStateException} if this instance does not lead. Spring's own calls of timers,
+     * event listeners and runners are not affected. A message listener that lets the exception pass uses up a delivery attempt.
      */
     boolean throwIfSkipped() default false;
 
-    /** Whether a call by other code returns normally if this instance does not lead. The work is not passed to the leader. */
+    /**
+     * Whether a call by other code returns normally if this instance does not lead. The work is not passed to the leader. Without this, a
+     * {@code void} timer, event listener or runner throws when other code calls it. Message listeners and web handlers always throw.
+     */
     boolean returnIfSkipped() default false;
 }

@@ -84,8 +84,17 @@ final class LeaderOnlyPostProcessor
 
     private AnnotatedMethods methodsOf(Object bean) {
         // A scoped proxy forwards to a bean that is processed separately.
-        Class<?> type = bean instanceof AopInfrastructureBean ? Object.class : typeOf(bean);
+        return methodsOfClass(bean instanceof AopInfrastructureBean ? Object.class : typeOf(bean));
+    }
+
+    private AnnotatedMethods methodsOfClass(Class<?> type) {
         return byClass.computeIfAbsent(type, AnnotatedMethods::of);
+    }
+
+    /** Returns the methods of all beans so far, and of other classes whose beans may be created later. */
+    Map<Class<?>, AnnotatedMethods> methodsByClass(Set<Class<?>> others) {
+        others.forEach(this::methodsOfClass);
+        return Map.copyOf(byClass);
     }
 
     @Override
@@ -124,7 +133,7 @@ final class LeaderOnlyPostProcessor
                 warnOnce("@LeaderOnly method " + AnnotatedMethods.describe(method) + " " + problem);
             }
             names.add(name);
-            GuardedMethod guarded = new GuardedMethod(type, method, name, annotation.throwIfSkipped(), triggers, guard);
+            GuardedMethod guarded = new GuardedMethod(type, method, name, annotation, triggers, guard);
             entries.put(method, guarded);
             guards.put(method, guarded::invoke);
         });

@@ -8,6 +8,10 @@ final class NotLeaderException extends IllegalStateException {
     private static final long serialVersionUID = 1;
 
     NotLeaderException(Method method, @Nullable Throwable cause) {
-        super("Cannot run " + AnnotatedMethods.describe(method) + ": this instance does not lead", cause);
+        this(method, "", cause);
+    }
+
+    NotLeaderException(Method method, String advice, @Nullable Throwable cause) {
+        super("Cannot run " + AnnotatedMethods.describe(method) + ": this instance does not lead" + advice, cause);
     }
 }

@@ -1,138 +1,251 @@
 package io.matriarch.spring;
 
-import java.io.IOException;
-import java.io.InputStream;
+import io.matriarch.spring.ClassFiles.Member;
+import io.matriarch.spring.ValueFlow.Closure;
+import io.matriarch.spring.ValueFlow.Value;
 import java.lang.reflect.Method;
-import java.util.ArrayDeque;
-import java.util.Collection;
-import java.util.Deque;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.apache.commons.logging.LogFactory;
-import org.springframework.asm.ClassReader;
-import org.springframework.asm.ClassVisitor;
-import org.springframework.asm.Handle;
-import org.springframework.asm.MethodVisitor;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.springframework.asm.Opcodes;
-import org.springframework.asm.SpringAsmInfo;
 import org.springframework.asm.Type;
 
 /**
- * Finds calls through {@code this} in a class's bytecode. Such calls bypass the bean's proxy.
+ * Rejects calls of {@link LeaderOnly} methods through {@code this}, which bypass the bean's proxy, unless they run inside a guarded call of
+ * the same election. Follows {@code this} from each method that other code can call, through helpers, lambdas, fields and inner classes.
  *
- * <p>A call counts only if its method has no other source of a reference to the class, such as a field or a parameter. The analysis
- * therefore misses some calls through {@code this}, but does not report a call through an injected proxy.
+ * <p>A lambda or an object that holds {@code this} is assumed to run wherever it is passed to other code. If that code is a scheduler or an
+ * executor, it runs outside any guard. The analysis loses {@code this} in collections, static fields and reflection.
  */
 final class SelfInvocations {
-    private final Set<String> hierarchy = new HashSet<>();
+    /** The types that run their arguments later or on another thread. */
+    private static final Set<String> SCHEDULERS = Set.of(
+            "java/lang/Thread",
+            "java/lang/Thread$Builder",
+            "java/util/Timer",
+            "java/util/concurrent/CompletionService",
+            "java/util/concurrent/Executor",
+            "java/util/concurrent/ThreadFactory",
+            "org/springframework/scheduling/TaskScheduler",
+            "org/springframework/scheduling/config/ScheduledTaskRegistrar");
 
-    /** For each method, the methods that it calls through {@code this}. A method is its name followed by its descriptor. */
-    private final Map<String, Set<String>> callees = new HashMap<>();
+    /** A method that returns one of these is assumed to wrap its argument. */
+    private static final Set<String> TASKS = Set.of("java/lang/Runnable", "java/util/concurrent/Callable");
 
-    SelfInvocations(Class<?> type) {
-        for (Class<?> one = type; one != null && one != Object.class; one = one.getSuperclass()) {
-            hierarchy.add(Type.getInternalName(one));
-        }
-        for (Class<?> one = type; one != null && one != Object.class; one = one.getSuperclass()) {
-            read(one);
-        }
+    private final Class<?> type;
+    private final Map<Method, LeaderOnly> guarded;
+    private final Map<Member, Method> guardedCode = new HashMap<>();
+    private final ClassFiles files;
+    private final List<String> hierarchy;
+    private final Map<String, Value> fields = new HashMap<>();
+    private final Map<Invocation, Value> results = new HashMap<>();
+    private final Set<Member> reached = new HashSet<>();
+
+    /** @param election the election under whose guard the method runs, or null */
+    private record Invocation(
+            Member method, List<Value> arguments, @Nullable String election) {}
+
+    SelfInvocations(Class<?> type, Map<Method, LeaderOnly> guarded) {
+        this.type = type;
+        this.guarded = guarded;
+        this.files = new ClassFiles(type);
+        this.hierarchy = files.hierarchy(Type.getInternalName(type));
+        guarded.keySet().forEach(method -> guardedCode.put(Member.of(method), method));
     }
 
-    /** Returns one of the targets that {@code caller} reaches through {@code this}, directly or through other methods. */
-    Optional<Method> reachedFrom(Method caller, Collection<Method> targets) {
-        Set<String> reached = new HashSet<>();
-        Deque<String> pending = new ArrayDeque<>(List.of(keyOf(caller)));
-        while (!pending.isEmpty()) {
-            for (String callee : callees.getOrDefault(pending.remove(), Set.of())) {
-                if (reached.add(callee)) {
-                    pending.add(callee);
+    /**
+     * @param isCalledBySpring selects the private and protected methods that are not only helpers
+     * @throws IllegalStateException with the method, its caller and the fix
+     */
+    void reject(List<Method> methods, Predicate<Method> isCalledBySpring) {
+        List<Method> helpers = new ArrayList<>();
+        List<Member> entries = new ArrayList<>(files.declared(hierarchy.get(0), 0));
+        entries.removeIf(member -> !member.isConstructor());
+        for (Method method : methods) {
+            if (Modifier.isStatic(method.getModifiers())) {
+                continue;
+            }
+            boolean isInternal = (method.getModifiers() & (Modifier.PRIVATE | Modifier.PROTECTED)) != 0;
+            if (isInternal && !guarded.containsKey(method) && !isCalledBySpring.test(method)) {
+                helpers.add(method);
+            } else {
+                entries.add(Member.of(method));
+            }
+        }
+        Map<String, Value> before;
+        do { // a method can read a field that a later one writes
+            before = Map.copyOf(fields);
+            results.clear();
+            entries.forEach(this::enter);
+        } while (!fields.equals(before));
+        // A helper without a caller here has one elsewhere, such as a framework.
+        helpers.stream().map(Member::of).filter(one -> !reached.contains(one)).forEach(this::enter);
+    }
+
+    private void enter(Member entry) {
+        Method method = guardedCode.get(entry);
+        Caller caller = new Caller(entry, method == null ? null : electionOf(method));
+        caller.escape(caller.follow(entry, List.of(Value.BEAN)));
+    }
+
+    private String electionOf(Method method) {
+        return Optional.ofNullable(guarded.get(method)).orElseThrow().value();
+    }
+
+    /** Whether the class is likely to be the application's. Following {@code this} through libraries would take long. */
+    private boolean isNear(String owner) {
+        String[] packages = type.getPackageName().split("\\.", 3);
+        String root = packages.length == 1 ? packages[0] : packages[0] + "/" + packages[1];
+        return owner.startsWith(root + "/")
+                || (root.isEmpty() && !owner.contains("/"))
+                || hierarchy.stream().anyMatch(one -> owner.startsWith(one + "$"));
+    }
+
+    private boolean isScheduler(Member method) {
+        return method.name().startsWith("schedule")
+                || method.name().endsWith("Async")
+                || files.hierarchy(method.owner()).stream().anyMatch(SCHEDULERS::contains);
+    }
+
+    /** The code that runs on behalf of one entry method, with or without a guard. */
+    private final class Caller implements ValueFlow.Effects {
+        private final Member entry;
+        private final @Nullable String election;
+
+        Caller(Member entry, @Nullable String election) {
+            this.entry = entry;
+            this.election = election;
+        }
+
+        Value follow(Member code, List<Value> arguments) {
+            Invocation invocation = new Invocation(code, arguments, election);
+            Value known = results.putIfAbsent(invocation, Value.OTHER); // ends a recursion
+            if (known != null) {
+                return known;
+            }
+            reached.add(code);
+            ValueFlow flow = new ValueFlow(arguments, this);
+            files.visit(code, flow);
+            results.put(invocation, flow.result());
+            return flow.result();
+        }
+
+        private Value call(Member method, boolean isVirtual, List<Value> arguments) {
+            boolean isOnBean = !arguments.isEmpty() && arguments.get(0).isBean();
+            Member target = isOnBean && isVirtual && !files.isPrivate(method) ? method.in(hierarchy.get(0)) : method;
+            Member code = files.resolve(target).orElse(null);
+            if (code == null) {
+                return Value.OTHER;
+            }
+            Method bypassed = isOnBean ? guardedCode.get(code) : null;
+            if (bypassed != null && !electionOf(bypassed).equals(election)) {
+                throw AnnotatedMethods.invalid(LeaderOnly.class, bypassed, problem(), null);
+            }
+            return follow(code, arguments);
+        }
+
+        private String problem() {
+            return (entry.isConstructor()
+                            ? "the constructor of " + type.getName()
+                            : type.getName() + "." + entry.name() + "()")
+                    + " calls or schedules it through 'this', which bypasses the guard. Add the field '@Lazy @Autowired "
+                    + type.getSimpleName()
+                    + " self;' and use 'self' instead of 'this', or move the method to another bean.";
+        }
+
+        @Override
+        public Value invoke(int opcode, Member method, List<Value> arguments) {
+            if (arguments.stream().noneMatch(Value::isKnown)) {
+                return Value.OTHER;
+            }
+            if (method.owner().equals("java/util/Objects") && method.name().equals("requireNonNull")) {
+                return arguments.get(0);
+            }
+            boolean isStatic = opcode == Opcodes.INVOKESTATIC;
+            boolean isVirtual = !isStatic && opcode != Opcodes.INVOKESPECIAL;
+            if (isStatic ? hierarchy.contains(method.owner()) : arguments.get(0).isBean()) {
+                return call(method, isVirtual, arguments);
+            }
+            boolean isFollowed =
+                    files.resolve(method).filter(code -> isNear(code.owner())).isPresent();
+            Value passed = passed(method, arguments, isStatic ? 0 : 1);
+            if (isVirtual && isFollowed) { // the receiver may override the method
+                escape(overrides(arguments.get(0), method));
+            } else if (isVirtual) {
+                passed = passed.or(arguments.get(0));
+            }
+            (isScheduler(method) ? new Caller(entry, null) : this).escape(passed);
+            Value result = isFollowed ? call(method, isVirtual, arguments) : Value.OTHER;
+            if (method.isConstructor()) {
+                return passed.or(holder(method.owner()));
+            }
+            boolean isTask =
+                    TASKS.contains(Type.getReturnType(method.descriptor()).getInternalName());
+            return isTask ? result.or(passed) : result;
+        }
+
+        private Value overrides(Value receiver, Member method) {
+            Set<Closure> closures = new LinkedHashSet<>(receiver.closures());
+            closures.removeIf(closure -> !closure.method().in(method.owner()).equals(method));
+            return Value.running(closures);
+        }
+
+        /** Returns what the parameters let the method run. If it receives the bean as an interface, it can call the interface's methods. */
+        private Value passed(Member method, List<Value> arguments, int firstParameter) {
+            Set<Closure> closures = new LinkedHashSet<>();
+            arguments.stream().skip(firstParameter).forEach(argument -> closures.addAll(argument.closures()));
+            int slot = firstParameter;
+            for (Type parameter : Type.getArgumentTypes(method.descriptor())) {
+                if (arguments.get(slot).isBean() && files.isInterface(parameter.getInternalName())) {
+                    files.hierarchy(parameter.getInternalName()).stream()
+                            .filter(files::isInterface)
+                            .flatMap(one -> files.declared(one, Opcodes.ACC_STATIC | Opcodes.ACC_PRIVATE).stream())
+                            .forEach(one -> closures.add(new Closure(one, true, List.of(Value.BEAN))));
                 }
+                slot += parameter.getSize();
             }
+            return Value.running(closures);
         }
-        return targets.stream()
-                .filter(target -> reached.contains(keyOf(target)))
-                .findFirst();
-    }
 
-    private static String keyOf(Method method) {
-        return method.getName() + Type.getMethodDescriptor(method);
-    }
+        /** Returns a new object whose methods can reach the bean through its fields. */
+        private Value holder(String owner) {
+            Set<Closure> closures = new LinkedHashSet<>();
+            files.hierarchy(owner).stream()
+                    .filter(one -> isNear(one) && !hierarchy.contains(one))
+                    .flatMap(one -> files.declared(one, Opcodes.ACC_STATIC | Opcodes.ACC_PRIVATE).stream())
+                    .filter(one -> !one.isConstructor())
+                    .forEach(one -> closures.add(new Closure(one, false, List.of(Value.HOLDER))));
+            return Value.running(closures);
+        }
 
-    private void read(Class<?> type) {
-        try (InputStream bytecode = type.getResourceAsStream("/" + Type.getInternalName(type) + ".class")) {
-            if (bytecode != null) {
-                new ClassReader(bytecode).accept(new Methods(), ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
+        @Override
+        public void escape(Value value) {
+            value.closures().forEach(closure -> call(closure.method(), closure.isVirtual(), closure.arguments()));
+        }
+
+        @Override
+        public Value read(String owner, String field) {
+            return files.hierarchy(owner).stream()
+                    .map(declaring -> fields.getOrDefault(declaring + "." + field, Value.OTHER))
+                    .filter(Value::isKnown)
+                    .findFirst()
+                    .orElse(Value.OTHER);
+        }
+
+        /** A field of the bean that starts as {@code this} is usually replaced with the proxy. */
+        @Override
+        public void write(String owner, String field, Value value) {
+            if (value.isKnown() && !(value.isBean() && hierarchy.contains(owner))) {
+                fields.merge(owner + "." + field, value, Value::or);
             }
-        } catch (IOException | IllegalArgumentException e) {
-            LogFactory.getLog(SelfInvocations.class).debug("Cannot check " + type + " for calls through 'this'", e);
-        }
-    }
-
-    private final class Methods extends ClassVisitor {
-        Methods() {
-            super(SpringAsmInfo.ASM_VERSION);
-        }
-
-        @Override
-        public MethodVisitor visitMethod(
-                int access, String name, String descriptor, String signature, String[] thrown) {
-            return new Instructions(name + descriptor);
-        }
-    }
-
-    private final class Instructions extends MethodVisitor {
-        private final String key;
-        private final Set<String> called = new HashSet<>();
-        private boolean hasOtherReference;
-
-        Instructions(String key) {
-            super(SpringAsmInfo.ASM_VERSION);
-            this.key = key;
-            noteTypesIn(key);
-        }
-
-        private void noteTypesIn(String descriptor) {
-            hasOtherReference |= hierarchy.stream().anyMatch(name -> descriptor.contains("L" + name + ";"));
-        }
-
-        @Override
-        public void visitFieldInsn(int opcode, String owner, String name, String descriptor) {
-            noteTypesIn(descriptor);
-        }
-
-        @Override
-        public void visitTypeInsn(int opcode, String type) {
-            noteTypesIn("L" + type + ";");
-        }
-
-        @Override
-        public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
-            noteTypesIn(Type.getReturnType(descriptor).getDescriptor());
-            if (opcode != Opcodes.INVOKESTATIC && hierarchy.contains(owner)) {
-                called.add(name + descriptor);
-            }
-        }
-
-        /** Lambdas and method references. */
-        @Override
-        public void visitInvokeDynamicInsn(String name, String descriptor, Handle bootstrap, Object... arguments) {
-            for (Object argument : arguments) {
-                if (argument instanceof Type signature && signature.getSort() == Type.METHOD) {
-                    noteTypesIn(signature.getDescriptor());
-                } else if (argument instanceof Handle target && hierarchy.contains(target.getOwner())) {
-                    called.add(target.getName() + target.getDesc());
-                }
-            }
-        }
-
-        /** Subclasses are read first, so an override replaces the inherited method. */
-        @Override
-        public void visitEnd() {
-            callees.putIfAbsent(key, hasOtherReference ? Set.of() : called);
         }
     }
 }

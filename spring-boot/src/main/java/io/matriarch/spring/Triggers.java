@@ -2,13 +2,10 @@ package io.matriarch.spring;
 
 import io.matriarch.candidate.CandidacyEvent;
 import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.ApplicationRunner;
 import org.springframework.boot.CommandLineRunner;
@@ -19,12 +16,8 @@ import org.springframework.boot.context.event.ApplicationFailedEvent;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.context.event.ApplicationStartedEvent;
 import org.springframework.context.ApplicationListener;
-import org.springframework.context.Lifecycle;
 import org.springframework.context.PayloadApplicationEvent;
-import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.ApplicationContextEvent;
-import org.springframework.context.event.ApplicationEventMulticaster;
-import org.springframework.context.event.ApplicationListenerMethodAdapter;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.context.event.ContextStartedEvent;
@@ -32,10 +25,8 @@ import org.springframework.context.event.ContextStoppedEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.Schedules;
-import org.springframework.scheduling.support.ScheduledMethodRunnable;
 import org.springframework.util.ClassUtils;
 
 /** The occasions on which Spring calls a {@link LeaderOnly} method. On some of them no instance leads, so a plain guard would lose work. */
@@ -60,13 +51,6 @@ final class Triggers {
             ContextStartedEvent.class,
             ApplicationStartedEvent.class,
             ApplicationReadyEvent.class);
-
-    private static final List<Class<?>> EVENT_DISPATCHERS =
-            List.of(ApplicationListenerMethodAdapter.class, ApplicationEventMulticaster.class);
-
-    /** Has its own listener factory, so {@link ParameterlessListeners} does not see its events. */
-    private static final String TRANSACTIONAL_LISTENER =
-            "org.springframework.transaction.event.TransactionalEventListener";
 
     private final Class<?> type;
     private final Method method;
@@ -98,10 +82,7 @@ final class Triggers {
         if (listener != null && listener.classes().length > 0) {
             return List.of(listener.classes());
         }
-        boolean isListener = listener != null
-                || (ApplicationListener.class.isAssignableFrom(type)
-                        && method.getName().equals("onApplicationEvent"));
-        if (!isListener || method.getParameterCount() != 1) {
+        if (listener == null ? !implementsListener(type, method) : method.getParameterCount() != 1) {
             return List.of();
         }
         ResolvableType event = ResolvableType.forMethodParameter(method, 0, type);
@@ -113,49 +94,16 @@ final class Triggers {
         return kinds.stream().anyMatch(kind -> kind.isAssignableFrom(event));
     }
 
-    private static @Nullable Object payloadOf(@Nullable Object event) {
+    static @Nullable Object payloadOf(@Nullable Object event) {
         return event instanceof PayloadApplicationEvent<?> wrapper ? wrapper.getPayload() : event;
     }
 
-    /** An annotation on the method itself asks for the leader explicitly, so it lets fewer events through. */
-    private boolean isExempt(Class<?> event) {
+    /**
+     * Whether the event must arrive although this instance does not lead. An annotation on the method itself asks for the leader
+     * explicitly, so it lets fewer events through.
+     */
+    boolean isExempt(Class<?> event) {
         return isAny(AFTER_LEADERSHIP, event) || (isAnnotatedByClass && isAny(WITHOUT_LEADERSHIP, event));
-    }
-
-    /** Returns the event or payload of the current call, or null if it has none. Call this once, on the caller's thread. */
-    @Nullable
-    Object event(@Nullable Object[] arguments) {
-        if (events.isEmpty()) {
-            return null;
-        }
-        return payloadOf(arguments.length == 0 ? ParameterlessListeners.takeEvent(method) : arguments[0]);
-    }
-
-    /** Whether Spring is delivering an event that must arrive although this instance does not lead. */
-    boolean isExemptDelivery(@Nullable Object event) {
-        return event != null && isExempt(event.getClass()) && isCalledBy(EVENT_DISPATCHERS);
-    }
-
-    boolean isTimerCall() {
-        return isCalledBy(List.of(ScheduledMethodRunnable.class));
-    }
-
-    /** Whether the innermost of those classes on the stack has called this method, as opposed to other code that then called it. */
-    private boolean isCalledBy(List<Class<?>> dispatchers) {
-        return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
-                .walk(stack -> {
-                    boolean isCallee = false;
-                    for (Iterator<StackWalker.StackFrame> frames = stack.iterator(); frames.hasNext(); ) {
-                        StackWalker.StackFrame frame = frames.next(); // omits the frames of reflection
-                        Class<?> owner = frame.getDeclaringClass();
-                        if (isAny(dispatchers, owner)) {
-                            return isCallee;
-                        }
-                        isCallee = frame.getMethodName().equals(method.getName())
-                                && (type.isAssignableFrom(owner) || Proxy.isProxyClass(owner));
-                    }
-                    return false;
-                });
     }
 
     /**
@@ -192,8 +140,20 @@ final class Triggers {
                 .findFirst();
     }
 
-    boolean isListener() {
-        return !events.isEmpty();
+    /** Whether the method is a timer, an event listener or a runner. */
+    boolean isCalledBySpring() {
+        return isScheduled() || !events.isEmpty() || isStartupCallback;
+    }
+
+    /** Whether the method is that of {@link ApplicationListener}, which Spring calls without an adapter. */
+    boolean implementsListener() {
+        return implementsListener(type, method);
+    }
+
+    private static boolean implementsListener(Class<?> type, Method method) {
+        return ApplicationListener.class.isAssignableFrom(type)
+                && method.getName().equals("onApplicationEvent")
+                && method.getParameterCount() == 1;
     }
 
     boolean isScheduled() {
@@ -201,34 +161,18 @@ final class Triggers {
                 .isEmpty();
     }
 
-    private boolean hidesItsEvent() {
-        return method.getParameterCount() == 0
-                && MergedAnnotations.from(method, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY)
-                        .isPresent(TRANSACTIONAL_LISTENER);
-    }
-
     /** Describes each occasion on which the annotation cannot have the intended effect, with the fix. */
     List<String> warnings(String electionName) {
         List<String> warnings = new ArrayList<>();
-        String fix = " Stop the leader's work in a listener for CandidacyEvent.SteppedDown.";
         for (Class<?> event : events) {
             if (!isExempt(event) && isAny(WITHOUT_LEADERSHIP, event)) {
                 warnings.add("never runs for " + event.getSimpleName()
-                        + ", because no instance leads when it receives that event. Remove @LeaderOnly." + fix);
-            } else if ((isExempt(event) || isStartupEvent(event)) && hidesItsEvent()) {
-                warnings.add("never runs for " + event.getSimpleName()
-                        + ", because the guard cannot see which event has arrived. Declare the event as a parameter.");
+                        + ", because no instance leads when it receives that event. Remove @LeaderOnly."
+                        + " Stop the leader's work in a listener for CandidacyEvent.SteppedDown.");
             } else if (event == CandidacyEvent.Leading.class && !electionName.equals(Elections.DEFAULT)) {
                 warnings.add("listens to the application's election, but runs only if this instance also leads '"
                         + electionName + "'. Named elections publish no events. Remove the name.");
             }
-        }
-        if (overrides(type, method, Lifecycle.class) || overrides(type, method, SmartLifecycle.class)) {
-            warnings.add(
-                    "is skipped when Spring calls it: Lifecycle beans start before the instance joins its elections,"
-                            + " and stop after it has left. Use listeners for CandidacyEvent.Leading and CandidacyEvent.SteppedDown.");
-        } else if (overrides(type, method, DisposableBean.class)) {
-            warnings.add("runs on every instance at shutdown, because Spring calls it without the proxy." + fix);
         }
         return warnings;
     }

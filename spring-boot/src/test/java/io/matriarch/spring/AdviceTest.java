@@ -43,7 +43,7 @@ class AdviceTest extends ApplicationFixture {
     }
 
     static class GuardedExport extends Export {
-        @LeaderOnly
+        @LeaderOnly(returnIfSkipped = true)
         @Override
         public void export() {
             super.export();

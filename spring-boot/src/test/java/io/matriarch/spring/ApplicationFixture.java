@@ -142,8 +142,11 @@ abstract class ApplicationFixture {
     }
 
     SpringApplicationBuilder withDefaultPath(Class<?>... beans) {
-        return new SpringApplicationBuilder(Application.class)
-                .sources(beans)
+        return builder(Application.class).sources(beans);
+    }
+
+    SpringApplicationBuilder builder(Class<?>... sources) {
+        return new SpringApplicationBuilder(sources)
                 .web(WebApplicationType.NONE)
                 .bannerMode(Banner.Mode.OFF)
                 .registerShutdownHook(false)

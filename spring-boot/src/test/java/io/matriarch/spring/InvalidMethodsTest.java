@@ -246,7 +246,7 @@ class InvalidMethodsTest extends ApplicationFixture {
             work(this);
         }
 
-        @LeaderOnly
+        @LeaderOnly(returnIfSkipped = true)
         public void work(Object argument) {}
     }
 

@@ -216,13 +216,13 @@ class LeaderOnlyTest extends ApplicationFixture {
 
     record FinalBilling(Journal journal) implements Billing {
         @Override
-        @LeaderOnly
+        @LeaderOnly(returnIfSkipped = true)
         public void bill() {
             journal.add("billed");
         }
     }
 
-    @LeaderOnly
+    @LeaderOnly(returnIfSkipped = true)
     static class WholeClass implements Billing {
         @Autowired
         Journal journal;
@@ -274,7 +274,7 @@ class LeaderOnlyTest extends ApplicationFixture {
 
     static class Asynchronous {
         @Async
-        @LeaderOnly
+        @LeaderOnly(returnIfSkipped = true)
         public void run(Runnable code) {
             code.run();
         }

@@ -33,7 +33,7 @@ class ListenerGuardTest extends ApplicationFixture {
         Journal journal;
     }
 
-    @LeaderOnly
+    @LeaderOnly(returnIfSkipped = true)
     static class ByParameter extends Recording {
         @EventListener
         void on(CandidacyEvent.SteppedDown event) {
@@ -178,8 +178,6 @@ class ListenerGuardTest extends ApplicationFixture {
         return Stream.of(
                 Arguments.of(OnClose.class, "OnClose.work()", "ContextClosedEvent"),
                 Arguments.of(LeadingOfAnotherElection.class, "LeadingOfAnotherElection.work()", "'reports'"),
-                Arguments.of(GuardedStop.class, "GuardedStop.stop()", "Lifecycle"),
-                Arguments.of(GuardedDestroy.class, "GuardedDestroy.destroy()", "every instance"),
                 Arguments.of(DelegatingRunner.class, "Guarded.run()", "during startup"));
     }
 
@@ -201,15 +199,21 @@ class ListenerGuardTest extends ApplicationFixture {
     }
 
     @Test
-    void guardedCallFromASteppedDownListener_isReported_afterAnOrdinarySkip() throws Exception {
+    void guardedCallFromASteppedDownListener_isReported_unlikeAnOrdinarySkip() throws Exception {
         Candidacy rival = rival(path);
         ConfigurableApplicationContext context = run(application(DelegatesItsStop.class, Guarded.class));
         context.getBean(Guarded.class).run(() -> {});
-        assertThat(warnings()).singleElement().asString().contains("does not lead");
+        assertThat(warnings()).isEmpty();
         rival.close();
         awaitLeadership(context.getBean(Candidacy.class));
         context.close();
-        assertThat(warnings()).hasSize(2).last().asString().contains("Guarded.run()", "SteppedDown");
+        assertThat(warnings()).singleElement().asString().contains("Guarded.run()", "SteppedDown");
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {GuardedStop.class, GuardedDestroy.class})
+    void guardedLifecycleMethod_failsStartup(Class<?> bean) {
+        assertThat(startupFailure(application(bean))).contains(bean.getName(), "lifecycle callbacks", "SteppedDown");
     }
 
     @LeaderOnly
@@ -226,7 +230,7 @@ class ListenerGuardTest extends ApplicationFixture {
         eventually(() -> assertThat(journal.entries()).containsExactly("leading"));
     }
 
-    @LeaderOnly
+    @LeaderOnly(returnIfSkipped = true)
     static class Flushes extends Recording {
         @Scheduled(cron = "@yearly")
         @EventListener(ContextClosedEvent.class)

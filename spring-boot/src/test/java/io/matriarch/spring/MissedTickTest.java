@@ -43,7 +43,7 @@ class MissedTickTest extends ApplicationFixture {
         @Autowired
         Journal journal;
 
-        @LeaderOnly
+        @LeaderOnly(returnIfSkipped = true)
         @Scheduled(fixedDelayString = "24h", initialDelayString = "24h")
         void delay() {
             journal.add("delay on " + Thread.currentThread().getName());

@@ -229,8 +229,8 @@ class ShedLockMigrationTest extends ApplicationFixture {
             return Optional.of(CurrentLeadership.get().fencingToken());
         }
 
-        public Optional<Long> bypassed() {
-            return locked();
+        public Optional<Long> unguarded() {
+            return Optional.of(CurrentLeadership.get().fencingToken());
         }
     }
 
@@ -241,7 +241,7 @@ class ShedLockMigrationTest extends ApplicationFixture {
         assertThatThrownBy(shed::bypassed).isInstanceOf(IllegalStateException.class);
         Current current = runLeader(application(Current.class)).getBean(Current.class);
         assertThat(current.locked()).isPresent();
-        assertThatThrownBy(current::bypassed).isInstanceOf(IllegalStateException.class);
+        assertThatThrownBy(current::unguarded).isInstanceOf(IllegalStateException.class);
     }
 
     @Test

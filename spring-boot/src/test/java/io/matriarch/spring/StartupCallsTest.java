@@ -35,7 +35,7 @@ class StartupCallsTest extends ApplicationFixture {
     private static final List<String> ALL_FORMS =
             List.of("singletons", "refreshed", "started", "runner", "ready", "ACCEPTING_TRAFFIC");
 
-    @LeaderOnly
+    @LeaderOnly(returnIfSkipped = true)
     static class AllForms
             implements SmartInitializingSingleton,
                     ApplicationListener<ApplicationStartedEvent>,
