@@ -6,8 +6,8 @@ import io.matriarch.candidate.internal.counter.SharedCounter;
  * A number that processes share. Its znode holds 8 bytes in the format of Curator's DistributedAtomicLong, so both can use the same
  * counter. Each addition is applied exactly once, even if its reply is lost or the session expires. Thread-safe.
  *
- * <p>A restore sets the counter back, and it starts at 0 if its znode is lost. A session that has used the counter then warns, except after
- * a subtree restore.
+ * <p>If a restore sets the counter back or its znode is lost, a session that has used it warns and advances it to the last value that it
+ * has seen. A subtree restore is an ordinary write, which sessions accept.
  */
 public final class Counter {
     private final SharedCounter counter;

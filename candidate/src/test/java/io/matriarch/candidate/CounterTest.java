@@ -1,5 +1,6 @@
 package io.matriarch.candidate;
 
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.candidate.internal.blocking.BlockingRequests;
@@ -10,6 +11,7 @@ import io.matriarch.junit.VerifyTier;
 import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -23,6 +25,8 @@ import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every addition counts once, on Apache's real server. */
 @Timeout(60)
@@ -69,7 +73,7 @@ class CounterTest extends TwoSessions {
     }
 
     @Test
-    void counterThatWasDeleted_startsAgain_andIsReported() throws Exception {
+    void counterThatWasDeleted_continuesAfterTheKnownValue_andIsReported() throws Exception {
         BlockingQueue<String> warnings = new LinkedBlockingQueue<>();
         try (ElectionSession session = ElectionSession.builder(server.address())
                 .onWarning(warnings::add)
@@ -82,8 +86,35 @@ class CounterTest extends TwoSessions {
             BlockingRequests calls = new BlockingRequests(Internals.of(session));
             calls.multi(List.of(Op.delete("/counts/c", -1))).isOk();
             assertThat(two.counter("/counts/c").add(1)).isOne();
-            assertThat(session.counter("/counts/c").add(1)).isEqualTo(2);
+            assertThat(session.counter("/counts/c").add(1)).isEqualTo(8);
             assertThat(warnings.poll(20, TimeUnit.SECONDS)).contains("/counts/c", "deleted");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, -1})
+    void counterThatLosesItsData_repeatsNoValueInASession(int sign) throws Exception {
+        Random random = new Random(sign);
+        BlockingRequests calls = new BlockingRequests(Internals.of(two));
+        Counter counter = one.counter("/counts/e");
+        long last = counter.add(sign);
+        for (int i = 0; i < 60; i++) {
+            if (random.nextInt(3) == 0) {
+                await().until(() -> calls.children("/counts/e").isEmpty());
+                calls.multi(List.of(Op.delete("/counts/e", -1))).isOk();
+                if (random.nextBoolean()) { // a backup, which others may have advanced since
+                    long restored = sign * random.nextLong(Math.abs(last) + 5);
+                    calls.make(
+                            "/counts/e",
+                            ByteBuffer.allocate(Long.BYTES).putLong(restored).array());
+                }
+            }
+            if (random.nextBoolean()) {
+                assertThat(sign * counter.get()).isGreaterThanOrEqualTo(sign * last);
+            }
+            long value = counter.add(sign * (1L + random.nextInt(3)));
+            assertThat(sign * value).isGreaterThan(sign * last);
+            last = value;
         }
     }
 

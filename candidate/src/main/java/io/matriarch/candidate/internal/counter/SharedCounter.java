@@ -11,6 +11,7 @@ import java.util.Optional;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Op;
+import org.jspecify.annotations.Nullable;
 
 /** A number in one znode. Each addition is a versioned write with a {@linkplain Receipts receipt}. Thread-safe. */
 public final class SharedCounter {
@@ -50,10 +51,8 @@ public final class SharedCounter {
                     continue;
                 }
                 long sum = valueOf(current) + number;
-                byte[] content = ByteBuffer.allocate(Long.BYTES).putLong(sum).array();
-                if (receipts.apply(Op.setData(path, content, current.stat().getVersion()), Code.BADVERSION)) {
-                    versions.remember(
-                            path, CounterVersions.Version.of(current.stat()).next());
+                if (write(current, sum)) {
+                    versions.remember(path, versionOf(current).next(sum));
                     return sum;
                 }
             }
@@ -62,20 +61,50 @@ public final class SharedCounter {
         }
     }
 
-    /** Warns if the counter has gone back, because its numbers are often used as unique IDs. */
+    private boolean write(BlockingRequests.Znode current, long value) throws KeeperException, InterruptedException {
+        byte[] content = ByteBuffer.allocate(Long.BYTES).putLong(value).array();
+        return receipts.apply(Op.setData(path, content, current.stat().getVersion()), Code.BADVERSION);
+    }
+
+    /** Advances a counter that has gone back to the value that this session knows, because its numbers are often used as unique IDs. */
     private Optional<BlockingRequests.Znode> read() throws KeeperException, InterruptedException {
-        CounterVersions.Version known = versions.latest(path); // before the read, which then cannot be older
-        Optional<BlockingRequests.Znode> znode = calls.read(path);
-        Optional<CounterVersions.Version> found = znode.map(one -> CounterVersions.Version.of(one.stat()));
-        if (known != null && found.filter(version -> version.follows(known)).isEmpty()) {
-            versions.forget(path);
-            session.warn("The counter at " + path
-                    + " has lost additions, because it was deleted or the servers' data was restored or lost."
-                    + " It continues from " + znode.map(this::valueOf).orElse(0L)
-                    + ", and may return numbers that it has returned before.");
+        while (true) {
+            CounterVersions.Version known = versions.latest(path); // before the read, which then cannot be older
+            BlockingRequests.Znode znode = calls.read(path).orElse(null);
+            if (known == null || (znode != null && versionOf(znode).follows(known))) {
+                Optional.ofNullable(znode).ifPresent(found -> versions.remember(path, versionOf(found)));
+                return Optional.ofNullable(znode);
+            }
+            try {
+                recover(known, znode);
+            } catch (KeeperException.NoAuthException e) {
+                return Optional.ofNullable(znode); // a client that may only read hands out no numbers
+            }
         }
-        found.ifPresent(version -> versions.remember(path, version));
-        return znode;
+    }
+
+    private void recover(CounterVersions.Version known, BlockingRequests.@Nullable Znode znode)
+            throws KeeperException, InterruptedException {
+        if (znode == null) {
+            calls.make(
+                    path, ByteBuffer.allocate(Long.BYTES).putLong(known.value()).array());
+            return;
+        }
+        CounterVersions.Version found = versionOf(znode);
+        if (known.isAheadOf(found.value())) {
+            if (!write(znode, known.value())) {
+                return;
+            }
+            found = found.next(known.value());
+        }
+        versions.replace(path, known, found);
+        session.warn("The counter at " + path
+                + " has lost additions, because it was deleted or the servers' data was restored or lost."
+                + " It continues from " + found.value() + ". This session repeats no number, but others may have.");
+    }
+
+    private CounterVersions.Version versionOf(BlockingRequests.Znode znode) {
+        return CounterVersions.Version.of(znode.stat(), valueOf(znode));
     }
 
     private long valueOf(BlockingRequests.Znode znode) {
