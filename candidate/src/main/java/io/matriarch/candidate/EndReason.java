@@ -15,5 +15,7 @@ public enum EndReason {
     /** The session expired. Another candidate may lead already. */
     SESSION_EXPIRED,
     /** The candidate's znode was deleted, or is no longer first or readable. Another candidate may lead already. */
-    ZNODE_LOST
+    ZNODE_LOST,
+    /** The run of a job has reached its {@linkplain ScheduledJob.Builder#timeLimit time limit}. */
+    TIME_LIMIT
 }

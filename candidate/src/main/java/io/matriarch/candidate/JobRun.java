@@ -20,11 +20,11 @@ public record JobRun(Instant due, Instant begun, Duration took, Outcome outcome,
     public enum Outcome {
         /** In progress. */
         RUNNING,
-        /** The work returned while its instance was the leader. */
+        /** The work returned while the run was exclusive. */
         DONE,
-        /** The work threw an exception, or returned an exit code other than 0. */
+        /** The work threw an exception, returned an exit code other than 0, or reached its time limit. */
         FAILED,
-        /** Abandoned: its instance died or lost the leadership. See {@link ScheduledJob.Builder#retryAbandoned}. */
+        /** Abandoned: its instance died, or had to stop it. See {@link ScheduledJob.Builder#retryAbandoned}. */
         LEFT
     }
 
@@ -33,8 +33,20 @@ public record JobRun(Instant due, Instant begun, Duration took, Outcome outcome,
 
     /** Returns the process and host that ran it, without a note. */
     public String instanceName() {
-        String name = NOTE.matcher(instance).replaceFirst("");
-        return isManual() ? name.substring(0, name.length() - JobControl.MANUAL_NOTE.length()) : name;
+        return withoutSuffix(withTimeLimitNote(), JobControl.TIME_LIMIT_NOTE);
+    }
+
+    /** Returns whether the run was stopped at its {@linkplain ScheduledJob.Builder#timeLimit time limit}. It has then failed. */
+    public boolean hasTimedOut() {
+        return withTimeLimitNote().endsWith(JobControl.TIME_LIMIT_NOTE);
+    }
+
+    private String withTimeLimitNote() {
+        return withoutSuffix(NOTE.matcher(instance).replaceFirst(""), JobControl.MANUAL_NOTE);
+    }
+
+    private static String withoutSuffix(String text, String suffix) {
+        return text.endsWith(suffix) ? text.substring(0, text.length() - suffix.length()) : text;
     }
 
     /** Returns whether an operator requested the run. Its {@link #due} is then the time at which the leader accepted the request. */

@@ -32,6 +32,8 @@ public interface Schedule {
      * {@code @daily}. Daylight saving changes are handled as by cron(8). The syntax and the differences from cron(8) are in
      * docs/reference/libraries.md.
      *
+     * <p>A job has one zone. With {@link ZoneId#systemDefault()}, it keeps the zone of its first leader on all hosts.
+     *
      * @throws IllegalArgumentException if the expression is invalid or never due
      */
     static Schedule cron(String expression, ZoneId zone) {

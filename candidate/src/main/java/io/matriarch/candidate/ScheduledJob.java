@@ -6,12 +6,14 @@ import io.matriarch.candidate.internal.session.Session;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A job that runs on one of several instances, once for each scheduled time. The instances elect a leader, which records each run before
@@ -21,11 +23,12 @@ import java.util.function.Consumer;
  * ScheduledJob job = session.job("/jobs/billing", Schedule.cron("0 3 * * *", ZoneId.of("Europe/Berlin")), due -> bill(due));
  * }</pre>
  *
- * <p>Closing the session or losing the leadership interrupts a run at once. A run that throws or is abandoned causes a warning. The
- * {@code System.Logger} named {@code io.matriarch.candidate} gets the stack trace.
+ * <p>A run continues while the servers are unreachable, until another run can be due. Closing the session interrupts it at once. A run that
+ * throws, is abandoned or holds up the next one causes a warning. The {@code System.Logger} named {@code io.matriarch.candidate} gets the
+ * stack trace. A job keeps the JVM running until it or its session is closed.
  *
- * <p>Times follow the leader's clock. A clock that is ahead, or a restore, can repeat a time, so use the {@code due} argument as an
- * idempotency key if a second run does harm.
+ * <p>Times follow the leader's clock. A clock that is ahead can repeat a time, and so can an instance that starts after a restore. Use the
+ * {@code due} argument as an idempotency key if a second run does harm.
  *
  * <p>The rules for clock skew, pauses, changed schedules and lost history are in docs/reference/jobs.md.
  */
@@ -36,8 +39,8 @@ public final class ScheduledJob implements AutoCloseable {
     @FunctionalInterface
     public interface Work {
         /**
-         * Runs for the time {@code due}. It is interrupted when this instance loses the leadership, and then counts as abandoned even if it
-         * returns normally.
+         * Runs for the time {@code due}. It is interrupted when it is no longer exclusive or reaches its time limit, and is then not done even
+         * if it returns normally.
          */
         void run(Instant due) throws Exception;
     }
@@ -45,7 +48,10 @@ public final class ScheduledJob implements AutoCloseable {
     /** The work of one run, with access to the fencing token. */
     @FunctionalInterface
     public interface FencedWork {
-        /** Runs for the time {@code due}. It is interrupted when {@code leadership} ends, and then counts as abandoned. */
+        /**
+         * Runs for the time {@code due}. {@code leadership} is current while this run is exclusive, which can outlast the instance's lease. Its
+         * end interrupts the run.
+         */
         void run(Instant due, Leadership leadership) throws Exception;
     }
 
@@ -84,7 +90,14 @@ public final class ScheduledJob implements AutoCloseable {
                 builder.session,
                 builder.path,
                 builder.election,
-                new JobInstance.Settings(builder.schedule, builder.missedRuns, builder.retries, builder.clock),
+                new JobInstance.Settings(
+                        builder.schedule,
+                        builder.missedRuns,
+                        builder.retries,
+                        builder.timeLimit,
+                        builder.overrun,
+                        builder.abandonAfter,
+                        builder.clock),
                 work);
         if (builder.hasShutdownHook) {
             instance.addShutdownHook();
@@ -135,6 +148,11 @@ public final class ScheduledJob implements AutoCloseable {
         return instance.droppedTimes();
     }
 
+    /** Returns how many runs of other instances this one has found abandoned when it became the leader. Each is also a warning. */
+    public long abandonedRuns() {
+        return instance.abandonedRuns();
+    }
+
     /** As {@link #close(Duration)}, with the session timeout. */
     @Override
     public void close() {
@@ -157,6 +175,9 @@ public final class ScheduledJob implements AutoCloseable {
         private final CandidateOptions election;
         private MissedRuns missedRuns = MissedRuns.RECENT;
         private int retries;
+        private Duration timeLimit = ChronoUnit.FOREVER.getDuration();
+        private Consumer<Leadership> overrun = leadership -> {};
+        private @Nullable Duration abandonAfter;
         private boolean hasShutdownHook;
         private InstantSource clock = InstantSource.system();
 
@@ -175,7 +196,8 @@ public final class ScheduledJob implements AutoCloseable {
 
         /**
          * Repeats a run whose instance died or lost the leadership, up to {@code times} times. The work may have been done in part or in
-         * full, so it must be idempotent. A run that throws is not repeated. The default is 0.
+         * full, so it must be idempotent. A run that throws is not repeated. The default is 0. An attempt that would be repeated is
+         * interrupted when its lease ends, because the retry is then due.
          *
          * @throws IllegalArgumentException unless {@code times} is between 0 and 10
          */
@@ -188,15 +210,32 @@ public final class ScheduledJob implements AutoCloseable {
             return this;
         }
 
+        /**
+         * Stops a run that takes longer: its {@link Leadership} ends, which interrupts it and closes its {@linkplain Leadership#closeOnEnd
+         * resources}. The run has then failed, and is not repeated. By default, there is no limit.
+         *
+         * @throws IllegalArgumentException unless {@code limit} is positive
+         */
+        public Builder timeLimit(Duration limit) {
+            if (Objects.requireNonNull(limit, "limit").isNegative() || limit.isZero()) {
+                throw new IllegalArgumentException(
+                        "Invalid time limit " + limit + " for the job at " + path + ": expected a positive time.");
+            }
+            timeLimit = limit;
+            return this;
+        }
+
         /** Sets the callback for a run that ignores its interrupt and blocks the job; see {@link CandidacyBuilder#overrun}. */
         public Builder overrun(Consumer<Leadership> callback) {
             election.overrun(callback);
+            overrun = callback;
             return this;
         }
 
         /** Lets another instance continue the job if a fenced run ignores its interrupt; see {@link CandidacyBuilder#abandonAfter}. */
         public Builder abandonAfter(Duration time) {
             election.abandonAfter(time);
+            abandonAfter = time;
             return this;
         }
 
@@ -214,7 +253,7 @@ public final class ScheduledJob implements AutoCloseable {
 
         /**
          * Takes part only while {@code check} returns true; see {@link CandidacyBuilder#healthy(BooleanSupplier, Duration)}. A failed check
-         * interrupts a run on this instance.
+         * interrupts a run on this instance, unless that run has already outlasted its lease.
          */
         public Builder healthy(BooleanSupplier check, Duration interval) {
             election.healthy(check, interval);

@@ -93,7 +93,8 @@ class ForeignZnodesTest extends TwoSessions {
         HeldLock mutex = session.lock("/mutex").acquire();
         HeldLock reader = session.readWriteLock("/read").readLock().acquire();
         HeldLock writer = session.readWriteLock("/write").writeLock().acquire();
-        HeldLocks both = session.multiLock(List.of("/a", "/b")).tryAcquire(TIMEOUT).orElseThrow();
+        HeldLocks both =
+                session.multiLock(List.of("/a", "/b")).tryAcquire(TIMEOUT).orElseThrow();
         List<String> paths = List.of("/mutex", "/read", "/write", "/b");
 
         for (String path : paths) {

@@ -4,16 +4,20 @@ import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.candidate.internal.blocking.BlockingRequests;
+import io.matriarch.candidate.internal.job.JobInternals;
 import io.matriarch.junit.VerifyTier;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -120,6 +124,7 @@ class JobRecoveryTest extends TwoSessions {
         assertThat(nextRun()).isEqualTo(hour(3));
         awaitOutcomes(second, JobRun.Outcome.LEFT, JobRun.Outcome.DONE);
         awaitWarning(PATH, hour(3).toString(), "abandoned");
+        assertThat(second.abandonedRuns()).isOne();
     }
 
     @Test
@@ -266,21 +271,79 @@ class JobRecoveryTest extends TwoSessions {
         await().until(() -> session.problems().isEmpty() && two.problems().isEmpty());
     }
 
+    @ParameterizedTest(name = "backup during a run: {0}")
+    @ValueSource(booleans = {false, true})
+    void historyThatWentBack_isReported_andNoKnownRunIsRepeated(boolean isDuringRun) throws Exception {
+        CountDownLatch mayEnd = new CountDownLatch(1);
+        ScheduledJob job = startFirst(dailyAt(3, session).retryAbandoned(1), (due, leadership) -> {
+            runs.add(due);
+            mayEnd.await();
+        });
+        List<Op> duringRun = backup();
+        mayEnd.countDown();
+        awaitOutcomes(job, JobRun.Outcome.DONE);
+        List<Op> restore = isDuringRun ? duringRun : backup();
+        if (!isDuringRun) {
+            now = hour(24 + 3);
+            assertThat(nextRun()).isEqualTo(now);
+            awaitOutcomes(job, JobRun.Outcome.DONE, JobRun.Outcome.DONE);
+        }
+        List<JobRun> before = job.runs();
+
+        restore.add(Op.delete(job.leadership().orElseThrow().path(), -1));
+        operator.multi(restore);
+
+        awaitWarning(PATH, "restore");
+        Instant next = now.plus(Duration.ofDays(1));
+        now = next;
+        assertThat(nextRun()).isEqualTo(next);
+        assertThat(job.runs()).startsWith(before.toArray(JobRun[]::new));
+    }
+
     @Test
-    void historyThatWentBack_isReported_andItsRunIsRepeated() throws Exception {
-        ScheduledJob job = runOnce(dailyAt(3, session));
-        byte[] earlierRuns = operator.getData(PATH + "/runs", false, null);
-        byte[] earlierPosition = operator.getData(PATH + "/next", false, null);
+    void historyThatWentBack_isCompletedByAnInstanceThatOnlyWaited() throws Exception {
+        ScheduledJob first = runOnce(dailyAt(3, one));
+        List<Op> restore = backup();
+        dailyAt(3, session).start(recorded);
         now = hour(24 + 3);
         assertThat(nextRun()).isEqualTo(now);
-        awaitOutcomes(job, JobRun.Outcome.DONE, JobRun.Outcome.DONE);
+        await().until(() -> JobInternals.knownRuns(Internals.of(session), PATH).stream()
+                .anyMatch(run -> run.due().equals(now) && run.outcome() == JobRun.Outcome.DONE));
 
-        String leader = operator.getChildren(PATH + "/instances", false).get(0);
-        operator.multi(List.of(
-                Op.setData(PATH + "/runs", earlierRuns, -1),
-                Op.setData(PATH + "/next", earlierPosition, -1),
-                Op.delete(PATH + "/instances/" + leader, -1)));
-        assertThat(nextRun()).isEqualTo(now);
+        restore.add(Op.delete(first.leadership().orElseThrow().path(), -1));
+        operator.multi(restore);
+
         awaitWarning(PATH, "restore");
+        now = hour(48 + 3);
+        assertThat(nextRun()).isEqualTo(hour(48 + 3));
+    }
+
+    private List<Op> backup() throws Exception {
+        List<Op> restore = new ArrayList<>();
+        for (String path : List.of(PATH + "/runs", PATH + "/next")) {
+            restore.add(Op.setData(path, operator.getData(path, false, null), -1));
+        }
+        return restore;
+    }
+
+    @ParameterizedTest(name = "named: {0}")
+    @ValueSource(booleans = {false, true})
+    void zoneOfAHost_givesWayToTheJobsZone_unlessItIsNamed(boolean isNamed) throws Exception {
+        ZoneId host = ZoneId.systemDefault();
+        int hostSeconds = host.getRules().getOffset(now).getTotalSeconds();
+        ZoneOffset other = ZoneOffset.ofTotalSeconds(hostSeconds + 3600);
+        String atThree =
+                hour(3).atZone(other).getMinute() + " " + hour(3).atZone(other).getHour() + " * * *";
+        runOnce(one.job(PATH, Schedule.cron(atThree, other)).clock(() -> now)).close();
+
+        session.job(PATH, Schedule.cron(atThree, isNamed ? ZoneId.of(host.getId()) : host))
+                .clock(() -> now)
+                .start(recorded);
+        awaitWarning(PATH, isNamed ? "changed" : other.getId());
+        now = isNamed ? hour(4) : hour(24 + 3);
+
+        assertThat(nextRun()).isEqualTo(now);
+        assertThat(new String(operator.getData(PATH + "/zone", false, null), StandardCharsets.UTF_8))
+                .isEqualTo((isNamed ? host : other).getId());
     }
 }

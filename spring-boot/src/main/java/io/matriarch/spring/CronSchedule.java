@@ -1,6 +1,7 @@
 package io.matriarch.spring;
 
 import io.matriarch.candidate.Schedule;
+import io.matriarch.candidate.internal.job.ZonedSchedule;
 import io.matriarch.candidate.internal.job.ZonedTimes;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -11,7 +12,7 @@ import org.springframework.util.StringUtils;
  * A {@link Schedule} defined by Spring's six-field {@link CronExpression}. It yields the same times as {@code @Scheduled}, except that it
  * handles daylight saving changes as {@link Schedule#cron} does.
  */
-public final class CronSchedule implements Schedule {
+public final class CronSchedule implements ZonedSchedule {
     private final CronExpression expression;
     private final ZoneId zone;
     private final ZonedTimes times;
@@ -32,6 +33,18 @@ public final class CronSchedule implements Schedule {
         CronSchedule schedule = new CronSchedule(CronExpression.parse(expression), zone);
         schedule.next(Instant.now());
         return schedule;
+    }
+
+    /** Returns the zone of the expression's times. */
+    @Override
+    public ZoneId zone() {
+        return zone;
+    }
+
+    /** Returns the same expression in another zone. */
+    @Override
+    public Schedule withZone(ZoneId other) {
+        return new CronSchedule(expression, other);
     }
 
     @Override

@@ -36,10 +36,11 @@ final class JobMethod {
 
     private volatile @Nullable Call currentRun;
 
-    /** The job with the current schedule, and the times that those before it have dropped. Guarded by {@link #countLock}. */
+    /** The job with the current schedule, and the counts of those before it. Guarded by {@link #countLock}. */
     private @Nullable ScheduledJob counted;
 
     private long earlierDroppedTimes;
+    private long earlierAbandonedRuns;
     private final Object countLock = new Object();
 
     /** The number and total duration of runs on this instance. */
@@ -107,9 +108,10 @@ final class JobMethod {
         return failed;
     }
 
-    void countDroppedTimesOf(ScheduledJob job) {
+    void countFor(ScheduledJob job) {
         synchronized (countLock) {
             earlierDroppedTimes = droppedTimes();
+            earlierAbandonedRuns = abandonedRuns();
             counted = job;
         }
     }
@@ -117,6 +119,13 @@ final class JobMethod {
     long droppedTimes() {
         synchronized (countLock) {
             return earlierDroppedTimes + (counted == null ? 0 : counted.droppedTimes());
+        }
+    }
+
+    /** The runs of other instances that this one has found abandoned. An instance that dies cannot count its own. */
+    long abandonedRuns() {
+        synchronized (countLock) {
+            return earlierAbandonedRuns + (counted == null ? 0 : counted.abandonedRuns());
         }
     }
 

@@ -5,6 +5,7 @@ import java.lang.reflect.Method;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Delayed;
 import java.util.concurrent.ScheduledFuture;
@@ -22,11 +23,13 @@ final class JobTask {
 
     private final JobSchedule attributes;
     private final Schedule schedule;
+    private final Optional<Duration> timeLimit;
     private final ScheduledTask scheduled;
 
     JobTask(Method method, JobSchedule attributes) {
         this.attributes = attributes;
         this.schedule = attributes.parse();
+        this.timeLimit = attributes.parseTimeLimit();
         // Only a registrar can create a ScheduledTask. Without a scheduler, it starts nothing.
         ScheduledTaskRegistrar registrar = new ScheduledTaskRegistrar();
         Runnable target = new CurrentRun(method);
@@ -43,6 +46,10 @@ final class JobTask {
 
     Schedule schedule() {
         return schedule;
+    }
+
+    Optional<Duration> timeLimit() {
+        return timeLimit;
     }
 
     ScheduledTask scheduled() {

@@ -3,6 +3,7 @@ package io.matriarch.spring;
 import io.matriarch.candidate.ElectionSession;
 import io.matriarch.candidate.Leadership;
 import io.matriarch.candidate.ScheduledJob;
+import io.matriarch.candidate.internal.concurrent.KeepAlive;
 import io.matriarch.candidate.internal.election.SignaledCheck;
 import io.matriarch.candidate.internal.job.DrainingCheck;
 import java.time.Duration;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -45,7 +47,9 @@ final class Jobs {
     private final Set<Started> retiring = ConcurrentHashMap.newKeySet();
 
     private boolean isActive;
-    private @Nullable Thread keepAlive;
+
+    /** Completes at the next stop. */
+    private CompletableFuture<Void> stopped = new CompletableFuture<>();
 
     /** A started job, with the action that stops it within a timeout. */
     private record Started(JobMethod method, JobTask task, Consumer<Duration> stop) {}
@@ -84,6 +88,9 @@ final class Jobs {
         }
         for (JobMethod method : methods.all()) {
             JobTask wanted = method.task().orElse(null);
+            if (!started.containsKey(method)) {
+                KeepAlive.until(stopped); // also without a session, and while a refresh has disabled the job
+            }
             Started old = started.get(method);
             if (old != null && !old.task().equals(wanted)) {
                 started.remove(method);
@@ -93,11 +100,6 @@ final class Jobs {
                 Consumer<Duration> stop =
                         session == null ? startUnguarded(method, wanted) : startOn(session, method, wanted);
                 started.put(method, new Started(method, wanted, stop));
-            }
-            if (keepAlive == null) {
-                keepAlive = new Thread(Jobs::awaitInterrupt, "matriarch-jobs-keep-alive");
-                keepAlive.setDaemon(false);
-                keepAlive.start();
             }
         }
     }
@@ -112,15 +114,6 @@ final class Jobs {
         return thread;
     }
 
-    /** The library's threads are daemons. As with {@code @Scheduled}, an application that has only jobs must keep running. */
-    private static void awaitInterrupt() {
-        try {
-            new CountDownLatch(1).await();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
     private Consumer<Duration> startOn(ElectionSession shared, JobMethod method, JobTask task) {
         String path = paths.job(method.name());
         ScheduledJob.Builder builder = shared.job(path, task.schedule());
@@ -131,13 +124,14 @@ final class Jobs {
             builder.healthy(health, Election.CHECK_INTERVAL);
         }
         Optional.ofNullable(properties.abandonAfter()).ifPresent(builder::abandonAfter);
+        task.timeLimit().ifPresent(builder::timeLimit);
         ScheduledJob job = builder.priority(properties.priority())
                 .shutdownHook(false)
                 .missedRuns(method.annotation().missedRuns())
                 .retryAbandoned(method.annotation().retryAbandoned())
                 .overrun(leadership -> events.overrun(path, leadership))
                 .start((due, leadership) -> run(method, task, due, leadership));
-        method.countDroppedTimesOf(job);
+        method.countFor(job);
         return timeout -> {
             job.close(timeout);
             availability.unsubscribe(signal);
@@ -164,12 +158,11 @@ final class Jobs {
     }
 
     private Consumer<Duration> startUnguarded(JobMethod method, JobTask task) {
-        CountDownLatch stopped = new CountDownLatch(1);
-        Thread thread =
-                RunningCalls.daemon("matriarch-job-" + method.name(), () -> runUnguarded(method, task, stopped));
+        CountDownLatch ended = new CountDownLatch(1);
+        Thread thread = RunningCalls.daemon("matriarch-job-" + method.name(), () -> runUnguarded(method, task, ended));
         thread.start();
         return timeout -> {
-            stopped.countDown();
+            ended.countDown();
             try {
                 TimeUnit.NANOSECONDS.timedJoin(thread, timeout.toNanos());
             } catch (InterruptedException e) {
@@ -179,13 +172,13 @@ final class Jobs {
         };
     }
 
-    private void runUnguarded(JobMethod method, JobTask task, CountDownLatch stopped) {
+    private void runUnguarded(JobMethod method, JobTask task, CountDownLatch ended) {
         Instant due = Instant.MIN;
-        while (stopped.getCount() > 0) {
+        while (ended.getCount() > 0) {
             Instant now = Instant.now();
             due = task.schedule().next(now.isAfter(due) ? now : due);
             try {
-                if (!stopped.await(Duration.between(now, due).toMillis() + 1, TimeUnit.MILLISECONDS)) {
+                if (!ended.await(Duration.between(now, due).toMillis() + 1, TimeUnit.MILLISECONDS)) {
                     run(method, task, due, Unguarded.LEADERSHIP);
                 }
             } catch (Exception | Error e) {
@@ -197,10 +190,8 @@ final class Jobs {
     /** Stops all jobs in parallel. A current run is interrupted after the timeout. Returns the threads for {@link #await}. */
     synchronized List<Thread> stop(Duration timeout) {
         isActive = false;
-        if (keepAlive != null) {
-            keepAlive.interrupt();
-            keepAlive = null;
-        }
+        stopped.complete(null);
+        stopped = new CompletableFuture<>();
         List<Started> all = new ArrayList<>(retiring);
         all.addAll(started.values());
         started.clear();

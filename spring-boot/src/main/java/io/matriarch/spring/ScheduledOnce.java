@@ -11,7 +11,8 @@ import java.lang.annotation.Target;
  * Runs a method once for each scheduled time, on one of the application's instances. Use it instead of {@code @Scheduled}.
  *
  * <p>The start of each run is recorded in a znode, so a failover or clock skew does not repeat a scheduled time. Runs of one job do not
- * overlap. The thread is interrupted if the instance loses the job's leadership. {@link CurrentLeadership} provides the fencing token.
+ * overlap. A run continues while the servers are unreachable, and is interrupted before another run can start. {@link CurrentLeadership}
+ * provides the fencing token.
  *
  * <p>The method belongs to a singleton or refresh-scoped bean and returns {@code void}. It has no parameter, or one
  * {@link java.time.Instant} that receives the scheduled time. String attributes may contain {@code ${...}} placeholders.
@@ -32,7 +33,7 @@ public @interface ScheduledOnce {
     /** A six-field cron expression or a macro, as for {@code @Scheduled}; {@code "-"} disables the job. Excludes {@link #every}. */
     String cron() default "";
 
-    /** The time zone of {@link #cron}. The default is the JVM's, which must then be the same on all instances. */
+    /** The time zone of {@link #cron}. By default, the job keeps the zone of the JVM that led it first. */
     String zone() default "";
 
     /** A period such as {@code 5m} or {@code PT5M}. Runs are due at multiples of the period since 1970. Excludes {@link #cron}. */
@@ -43,4 +44,7 @@ public @interface ScheduledOnce {
 
     /** The number of retries, 0 to 10, of a run whose instance died or lost leadership. The method must then be idempotent. */
     int retryAbandoned() default 0;
+
+    /** The time after which a run is interrupted and has failed, such as {@code 30m}. By default, there is no limit. */
+    String timeLimit() default "";
 }

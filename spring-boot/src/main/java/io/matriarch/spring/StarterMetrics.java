@@ -8,6 +8,7 @@ import io.micrometer.core.instrument.FunctionTimer;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.ToDoubleFunction;
 
 /** Registers the meters of the session and of every election and job, including those of beans that are created later. */
@@ -31,8 +32,8 @@ final class StarterMetrics implements MeterBinder {
             bindCalls(registry, election, "skipped", Election::skippedCalls);
         });
         jobs.subscribe(job -> {
-            bindRuns(registry, job, "success", job.succeeded());
-            bindRuns(registry, job, "failure", job.failed());
+            bindRuns(registry, job, "success", job.succeeded(), () -> 0);
+            bindRuns(registry, job, "failure", job.failed(), job::abandonedRuns);
             FunctionCounter.builder("matriarch.job.dropped", job, JobMethod::droppedTimes)
                     .description("Scheduled times that the policy for missed runs dropped while this instance led")
                     .tag("name", job.name())
@@ -48,11 +49,12 @@ final class StarterMetrics implements MeterBinder {
                 .register(registry);
     }
 
-    private static void bindRuns(MeterRegistry registry, JobMethod job, String outcome, JobMethod.Runs runs) {
+    private static void bindRuns(
+            MeterRegistry registry, JobMethod job, String outcome, JobMethod.Runs runs, LongSupplier elsewhere) {
         FunctionTimer.builder(
                         "matriarch.job.runs",
                         runs,
-                        all -> all.count().sum(),
+                        all -> all.count().sum() + elsewhere.getAsLong(),
                         all -> all.totalNanos().doubleValue(),
                         TimeUnit.NANOSECONDS)
                 .description("Runs of a @ScheduledOnce method on this instance")

@@ -1,8 +1,11 @@
 package io.matriarch.spring;
 
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.matriarch.candidate.ElectionSession;
+import io.matriarch.candidate.JobRun;
 import io.matriarch.candidate.Leadership;
 import io.matriarch.candidate.ScheduledJob;
 import io.matriarch.junit.Smoke;
@@ -11,7 +14,9 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.TimeZone;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -19,8 +24,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.util.StringUtils;
 
 /** Jobs across several instances of an application. */
 @VerifyTier
@@ -90,9 +97,9 @@ class ScheduledOnceTest extends ApplicationFixture {
     @Test
     void jobs_keepTheJvmAlive_untilShutdown() {
         ConfigurableApplicationContext context = run(application(FailsOnce.class));
-        assertThat(nonDaemonThreads()).contains("matriarch-jobs-keep-alive");
+        assertThat(nonDaemonThreads()).contains("matriarch-keep-alive");
         context.close();
-        eventually(() -> assertThat(nonDaemonThreads()).noneMatch(name -> name.startsWith("matriarch-jobs")));
+        eventually(() -> assertThat(nonDaemonThreads()).doesNotContain("matriarch-keep-alive"));
     }
 
     static class Hangs {
@@ -148,6 +155,49 @@ class ScheduledOnceTest extends ApplicationFixture {
                         .count())
                 .as("the run that returned after its interrupt")
                 .isEqualTo(1);
+    }
+
+    static class Limited {
+        @Autowired
+        Journal journal;
+
+        @ScheduledOnce(name = "/jobs/limited", every = "50ms", timeLimit = "${limited.time:100ms}")
+        public void run() throws InterruptedException {
+            try {
+                new CountDownLatch(1).await();
+            } finally {
+                journal.add(CurrentLeadership.get().endReason().orElseThrow().name());
+            }
+        }
+    }
+
+    @Test
+    void timeLimit_stopsTheRun() throws Exception {
+        ElectionSession session = run(application(Limited.class)).getBean(ElectionSession.class);
+        journal.await("TIME_LIMIT");
+        await().until(() -> session.jobRuns("/jobs/limited").stream().anyMatch(JobRun::hasTimedOut));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"30", "0s", "-1m", "soon"})
+    void timeLimit_mustBePositive_andHaveAUnit(String limit) {
+        assertThatThrownBy(() -> new JobSchedule("", "", "1h", limit).parseTimeLimit())
+                .hasMessageContainingAll("timeLimit", limit);
+    }
+
+    @Test
+    void zones_areThoseOfScheduled() {
+        Instant after = Instant.parse("2026-01-15T00:00:00Z");
+        List<String> zones = new ArrayList<>(List.of("GMT+2:00", "GMT-0830"));
+        zones.addAll(List.of(TimeZone.getAvailableIDs()));
+        for (String zone : zones) {
+            ZoneId ofScheduled = StringUtils.parseTimeZoneString(zone).toZoneId();
+            assertThat(new JobSchedule("0 0 3 * * *", zone, "", "").parse().next(after))
+                    .as(zone)
+                    .isEqualTo(CronSchedule.parse("0 0 3 * * *", ofScheduled).next(after));
+        }
+        assertThatThrownBy(() -> new JobSchedule("@daily", "Mars/Olympus", "", "").parse())
+                .hasMessageContaining("Mars/Olympus");
     }
 
     static class Retried {

@@ -93,6 +93,9 @@ public record RunHistory(List<JobRun> runs, @Nullable String problem) {
     }
 
     public static String outcome(JobRun run) {
+        if (run.hasTimedOut()) {
+            return "timed out";
+        }
         return run.outcome() == JobRun.Outcome.LEFT
                 ? "abandoned"
                 : run.outcome().name().toLowerCase(Locale.ROOT);

@@ -37,7 +37,7 @@ class CandidatePackagesTest {
     /** The recipes that are built on other recipes. A package that is not listed uses only the foundation. */
     private static final Map<String, Set<String>> BUILT_ON = Map.ofEntries(
             entry("lock", Set.of("election")),
-            entry("job", Set.of("election")),
+            entry("job", Set.of("election", "cache")),
             entry("group", Set.of("election", "cache")),
             entry("share", Set.of("election", "cache", "group")),
             entry("discovery", Set.of("cache")));

@@ -11,7 +11,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A crontab(5) expression with the timing of cron(8). It is parsed here because the library depends only on ZooKeeper's client. */
-public final class Cron implements Schedule {
+public final class Cron implements ZonedSchedule {
     private static final Map<String, String> MACROS = Map.of(
             "@yearly", "0 0 1 1 *",
             "@annually", "0 0 1 1 *",
@@ -21,6 +21,8 @@ public final class Cron implements Schedule {
             "@midnight", "0 0 * * *",
             "@hourly", "0 * * * *");
 
+    private final String[] fields;
+    private final ZoneId zone;
     private final ZonedTimes times;
     private final BitSet minutes;
     private final BitSet hours;
@@ -32,6 +34,8 @@ public final class Cron implements Schedule {
     private final boolean isEitherDay;
 
     private Cron(String[] fields, ZoneId zone) {
+        this.fields = fields;
+        this.zone = zone;
         minutes = CronField.MINUTE.parse(fields[0]);
         hours = CronField.HOUR.parse(fields[1]);
         days = CronField.DAY_OF_MONTH.parse(fields[2]);
@@ -65,6 +69,16 @@ public final class Cron implements Schedule {
                     "expected five fields (minute, hour, day of month, month, day of week), found " + fields.length);
         }
         return fields;
+    }
+
+    @Override
+    public ZoneId zone() {
+        return zone;
+    }
+
+    @Override
+    public Schedule withZone(ZoneId other) {
+        return new Cron(fields, other);
     }
 
     @Override

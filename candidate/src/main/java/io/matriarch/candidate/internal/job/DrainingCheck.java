@@ -14,6 +14,11 @@ public final class DrainingCheck implements BooleanSupplier {
         return new SignaledCheck(new DrainingCheck(isAvailable, isOverdue), isAvailable);
     }
 
+    /** Returns a check that is always polled, and never overdue. {@code isAvailable} may block briefly. */
+    public static SignaledCheck polled(BooleanSupplier isAvailable) {
+        return new SignaledCheck(new DrainingCheck(isAvailable, () -> false), () -> false);
+    }
+
     private DrainingCheck(BooleanSupplier isAvailable, BooleanSupplier isOverdue) {
         this.isAvailable = isAvailable;
         this.isOverdue = isOverdue;

@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  * since              when the job first had a leader; missed times count from there until a run is recorded
  * next               the {@link JobPosition}, written with the runs; either can replace the other if one is deleted.
  *                    Any {@link SkippedRanges} follow it
+ * reserved           the {@link Reservation} of the latest run that had one
+ * zone               the {@link JobZone} of a cron schedule
  * </pre>
  */
 final class JobHistory {
@@ -65,7 +67,7 @@ final class JobHistory {
     JobHistory(Session session, String path) {
         this.session = session;
         this.calls = new BlockingRequests(session);
-        this.runsPath = path + "/runs";
+        this.runsPath = runsPathOf(path);
         this.sincePath = path + "/since";
         this.nextPath = path + "/next";
     }
@@ -97,6 +99,35 @@ final class JobHistory {
     /** Makes times before {@code now} count as done while no run is recorded. */
     void restart(Instant now) throws KeeperException, InterruptedException {
         calls.multi(List.of(Op.setData(sincePath, bytes(now.toString()), -1))).isOk();
+    }
+
+    /** Returns the time by the servers' clock, which only a write reveals. */
+    long serverMillis() throws KeeperException, InterruptedException {
+        while (true) {
+            BlockingRequests.Znode since = calls.read(sincePath).orElse(null);
+            if (since == null) {
+                calls.make(sincePath, new byte[0]);
+            } else if (calls.multi(List.of(
+                            Op.setData(sincePath, since.content(), since.stat().getVersion())))
+                    .isOk(Code.NONODE, Code.BADVERSION)) {
+                Stat written = calls.exists(sincePath);
+                if (written != null) {
+                    return written.getMtime();
+                }
+            }
+        }
+    }
+
+    /** Returns a check that passes until a leader writes the runs. Empty if the run is no longer recorded as running. */
+    static Optional<Op> whileRunning(BlockingRequests calls, String path, JobRun run)
+            throws KeeperException, InterruptedException {
+        return calls.read(runsPathOf(path))
+                .filter(znode -> JobRuns.parse(znode.text()).contains(run))
+                .map(znode -> Op.check(runsPathOf(path), znode.stat().getVersion()));
+    }
+
+    static String runsPathOf(String path) {
+        return path + "/runs";
     }
 
     /** @param scope watches for reports unless it is null */

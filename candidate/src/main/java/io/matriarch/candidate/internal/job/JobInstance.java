@@ -6,11 +6,13 @@ import io.matriarch.candidate.Schedule;
 import io.matriarch.candidate.ScheduledJob;
 import io.matriarch.candidate.internal.blocking.TimeLimit;
 import io.matriarch.candidate.internal.concurrent.Deadline;
+import io.matriarch.candidate.internal.concurrent.KeepAlive;
 import io.matriarch.candidate.internal.concurrent.ShutdownHook;
 import io.matriarch.candidate.internal.election.Candidate;
 import io.matriarch.candidate.internal.election.CandidateOptions;
 import io.matriarch.candidate.internal.election.SignaledCheck;
 import io.matriarch.candidate.internal.session.Session;
+import io.matriarch.candidate.internal.session.SessionListener;
 import io.matriarch.candidate.internal.znode.ProcessIdentity;
 import io.matriarch.candidate.internal.znode.ResultCodes;
 import java.time.Duration;
@@ -22,7 +24,9 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.apache.zookeeper.KeeperException;
+import org.jspecify.annotations.Nullable;
 
 /** One instance of a scheduled job: a candidate whose task is a {@link JobRunner}. Thread-safe. */
 public final class JobInstance implements AutoCloseable {
@@ -30,6 +34,10 @@ public final class JobInstance implements AutoCloseable {
     private final String path;
     private final JobRunner runner;
     private final Candidate candidate;
+
+    /** Completes when {@link #close} returns, even if the servers are unreachable, or when the session is closed. */
+    private final CompletableFuture<Void> closed = new CompletableFuture<>();
+
     private volatile boolean isClosing;
 
     /** The user's work, with its exit code if it has one. */
@@ -41,12 +49,24 @@ public final class JobInstance implements AutoCloseable {
      * The settings of a job.
      *
      * @param retries how often an abandoned run is repeated
+     * @param timeLimit of one run
      */
-    public record Settings(Schedule schedule, ScheduledJob.MissedRuns missedRuns, int retries, InstantSource clock) {}
+    public record Settings(
+            Schedule schedule,
+            ScheduledJob.MissedRuns missedRuns,
+            int retries,
+            Duration timeLimit,
+            Consumer<Leadership> overrun,
+            @Nullable Duration abandonAfter,
+            InstantSource clock) {}
 
     /** Returns the default options for the election of the job at {@code path}. */
     public static CandidateOptions election(String path) {
-        return new CandidateOptions(path + "/instances").privatePath().operable();
+        return new CandidateOptions(electionPathOf(path)).privatePath().operable();
+    }
+
+    static String electionPathOf(String path) {
+        return path + "/instances";
     }
 
     /** Joins the {@link #election} of the job. */
@@ -54,22 +74,28 @@ public final class JobInstance implements AutoCloseable {
         this.session = session;
         this.path = path;
         String instance = ProcessIdentity.current().toString();
-        runner = new JobRunner(
-                session,
-                path,
-                instance,
-                new JobPlanner(settings.schedule(), settings.missedRuns(), settings.retries()),
-                work,
-                settings.clock());
+        runner = new JobRunner(session, path, instance, settings, work);
         if (election.healthCheck() instanceof SignaledCheck signaled
                 && signaled.check() instanceof DrainingCheck check) {
             check.attach(runner);
         }
-        candidate = election.content(instance)
-                .drain(runner::drain)
+        // The candidate must have no content; see JobPeers.
+        candidate = election.drain(runner::drain)
                 .listener(runner.membership())
                 .whileLeading(runner)
                 .start(session);
+        SessionListener closer = new SessionListener() {
+            @Override
+            public CompletableFuture<?> closing() {
+                return runner.abort();
+            }
+        };
+        session.follow(closer);
+        CompletableFuture<Void> unused = candidate.whenClosed().thenRun(() -> {
+            closed.complete(null);
+            session.execute(() -> session.keeper().leave(closer));
+        });
+        KeepAlive.until(closed);
     }
 
     public Optional<Leadership> leadership() {
@@ -98,13 +124,17 @@ public final class JobInstance implements AutoCloseable {
         return runner.droppedTimes();
     }
 
+    public long abandonedRuns() {
+        return runner.abandonedRuns();
+    }
+
     /** Closes this instance at shutdown. If the application closes it too, the application's timeout applies. */
     public void addShutdownHook() {
         ShutdownHook.add(
                 () -> {
                     awaitRun(runner.stop(), TimeUnit.MILLISECONDS.toNanos(session.requestedTimeoutMillis()));
                     if (!isClosing || !runner.isRunning()) {
-                        candidate.close();
+                        leave();
                     }
                 },
                 candidate.whenClosed());
@@ -122,11 +152,19 @@ public final class JobInstance implements AutoCloseable {
         isClosing = true;
         CompletableFuture<Void> idle = runner.stop();
         if (runner.isInsideRun()) {
-            CompletableFuture<Void> unused = idle.thenCompose(nothing -> candidate.closeAsync());
+            CompletableFuture<Void> unused = idle.thenRunAsync(this::leave, session.userThreads());
             return;
         }
         awaitRun(idle, timeoutNanos);
+        leave();
+    }
+
+    private void leave() {
+        CompletableFuture<Void> unused = candidate.closeAsync(); // first, so that no run starts after the abort
+        CompletableFuture<Void> stopped = runner.abort();
         candidate.close();
+        awaitRun(stopped, TimeUnit.MILLISECONDS.toNanos(session.requestedTimeoutMillis()));
+        closed.complete(null);
     }
 
     private static void awaitRun(CompletableFuture<Void> idle, long timeoutNanos) {

@@ -55,7 +55,7 @@ record JobPlanner(Schedule schedule, ScheduledJob.MissedRuns missedRuns, int ret
             return notStarted.get().due();
         }
         JobRun last = runs.isEmpty() ? null : runs.get(runs.size() - 1);
-        if (last != null && last.outcome() == JobRun.Outcome.LEFT && attempts(runs, last.due()) <= retries) {
+        if (last != null && last.outcome() == JobRun.Outcome.LEFT && wouldRetry(runs, last.due())) {
             return last.due();
         }
 
@@ -67,6 +67,11 @@ record JobPlanner(Schedule schedule, ScheduledJob.MissedRuns missedRuns, int ret
             case RECENT ->
                 last != null && outlastedTwoTimes(last) ? lastMissedOrNext(since, now) : firstRecent(since, now);
         };
+    }
+
+    /** Whether the latest attempt for {@code due} is repeated if it is abandoned. */
+    boolean wouldRetry(List<JobRun> runs, Instant due) {
+        return attempts(runs, due) <= retries;
     }
 
     private Optional<Instant> firstInFailover(@Nullable JobRun last, Instant since, Failover failover) {

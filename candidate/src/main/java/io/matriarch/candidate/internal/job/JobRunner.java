@@ -12,16 +12,15 @@ import io.matriarch.candidate.internal.session.Problems;
 import io.matriarch.candidate.internal.session.Session;
 import io.matriarch.candidate.internal.znode.JobControl;
 import io.matriarch.candidate.internal.znode.ResultCodes;
-import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.apache.zookeeper.KeeperException;
@@ -41,18 +40,26 @@ final class JobRunner implements CandidacyBuilder.Task {
     private final String instance;
     private final JobHistory history;
     private final BlockingRequests calls;
-    private final JobPlanner planner;
-    private final JobInstance.Work work;
+    private final JobInstance.Settings settings;
+    private final JobZone zone;
+    private final JobPeers peers;
+    private final KnownRuns known;
+    private final RunExecutor executor;
     private final InstantSource clock;
     private final Problems.Slot problem;
     private final JobMembership membership;
     private final DroppedTimes dropped;
 
-    /** The last position that this instance has stored. */
-    private volatile @Nullable JobPosition written;
+    private final LongAdder abandoned = new LongAdder();
+
+    /** Whether this instance has stored a position. */
+    private volatile boolean hasWritten;
 
     /** Completes when the last report is stored. */
     private volatile CompletableFuture<Void> reported = CompletableFuture.completedFuture(null);
+
+    /** Completes when the last run has ended, and its report is stored or has had a moment to be. */
+    private volatile CompletableFuture<Void> settled = CompletableFuture.completedFuture(null);
 
     /** Completes when the current run has ended. Guarded by this, like {@link #isStopping}. */
     private CompletableFuture<Void> idle = CompletableFuture.completedFuture(null);
@@ -62,31 +69,34 @@ final class JobRunner implements CandidacyBuilder.Task {
     /** The last leadership that an operator has asked to end. Guarded by this. */
     private @Nullable Leadership drained;
 
-    private volatile @Nullable Thread runningThread;
+    /** The latest run on this instance. */
+    private volatile RunExecutor.@Nullable Execution execution;
+
     private volatile BooleanSupplier canStart = () -> true;
 
-    JobRunner(
-            Session session,
-            String path,
-            String instance,
-            JobPlanner planner,
-            JobInstance.Work work,
-            InstantSource clock) {
+    JobRunner(Session session, String path, String instance, JobInstance.Settings settings, JobInstance.Work work) {
         this.session = session;
         this.path = path;
         this.instance = instance;
         this.history = new JobHistory(session, path);
         this.calls = new BlockingRequests(session);
-        this.planner = planner;
-        this.work = work;
-        this.clock = clock;
+        this.settings = settings;
+        this.zone = new JobZone(session, path, settings.schedule());
+        this.peers = new JobPeers(JobInstance.electionPathOf(path));
+        this.known = KnownRuns.of(session);
+        this.executor = new RunExecutor(session, path, settings, work);
+        this.clock = settings.clock();
         this.problem = session.problems().newSlot();
-        this.membership = new JobMembership(session, clock, problem);
-        this.dropped = new DroppedTimes(session, path, planner.missedRuns());
+        this.membership = new JobMembership(session, path, clock, problem);
+        this.dropped = new DroppedTimes(session, path, settings.missedRuns());
     }
 
     long droppedTimes() {
         return dropped.total();
+    }
+
+    long abandonedRuns() {
+        return abandoned.sum();
     }
 
     /** The listener for the job's election. */
@@ -98,6 +108,17 @@ final class JobRunner implements CandidacyBuilder.Task {
     synchronized CompletableFuture<Void> stop() {
         isStopping = true;
         return idle;
+    }
+
+    /** Interrupts the current run, also one that has outlasted its leadership. The result completes when it has ended or should have. */
+    CompletableFuture<Void> abort() {
+        CompletableFuture<Void> ended = stop();
+        RunExecutor.Execution last = execution;
+        if (last == null) {
+            return CompletableFuture.completedFuture(null);
+        }
+        last.close();
+        return ended.copy().completeOnTimeout(null, last.lease().timeToStop().toNanos(), TimeUnit.NANOSECONDS);
     }
 
     /** Starts no further run during this leadership, and waits for the current one. */
@@ -120,16 +141,21 @@ final class JobRunner implements CandidacyBuilder.Task {
     }
 
     boolean isInsideRun() {
-        return runningThread == Thread.currentThread();
+        RunExecutor.Execution last = execution;
+        return last != null && last.isCurrentThread();
     }
 
     @Override
     public void lead(Leadership leadership) throws InterruptedException {
         Instant leadingSince = clock.instant();
-        // This instance's own report must be stored first, or its run would count as abandoned.
-        TimeLimit.none(session).await(reported);
+        if (!awaitOwnRun()) {
+            return;
+        }
         try (ChangeSignal signal = new ChangeSignal(session)) {
-            new Term(leadership, signal, leadingSince).run();
+            new ReservationWait(session, path, history).await(leadership, signal);
+            if (leadership.isCurrent()) {
+                new Term(leadership, signal, leadingSince).run();
+            }
         } catch (KeeperException e) {
             problem.failed(e.code(), "running the job at " + path + ": " + ResultCodes.text(e.code()));
         } catch (RuntimeException e) { // an invalid history, or a schedule that throws
@@ -139,10 +165,25 @@ final class JobRunner implements CandidacyBuilder.Task {
         }
     }
 
+    /** Waits for a run that has outlasted an earlier leadership. Returns false if it is stuck, and others should lead. */
+    private boolean awaitOwnRun() throws InterruptedException {
+        RunExecutor.Execution last = execution;
+        if (last != null) {
+            TimeLimit.none(session).await(last.over());
+            if (!last.outcome().isDone()) {
+                return false;
+            }
+        }
+        // Its report must be stored first, or it would count as abandoned.
+        TimeLimit.none(session).await(reported);
+        return true;
+    }
+
     /** The work of one leadership. */
     private final class Term {
         private final Leadership leadership;
         private final ChangeSignal signal;
+        private final JobPlanner planner;
         private final JobPlanner.Failover failover;
         private final JobHistory.Origin origin;
         private Instant first;
@@ -160,6 +201,7 @@ final class JobRunner implements CandidacyBuilder.Task {
             this.failover = JobPlanner.Failover.before(
                     leadingSince, Duration.ofMillis(session.requestedTimeoutMillis()), membership::wasConnectedAt);
             this.origin = history.open(leadingSince);
+            this.planner = new JobPlanner(zone.resolve(), settings.missedRuns(), settings.retries());
             this.first = origin.since().isAfter(leadingSince) ? leadingSince : origin.since();
             this.position = planner.at(first);
         }
@@ -178,7 +220,7 @@ final class JobRunner implements CandidacyBuilder.Task {
                 // Either may come from a clock that was ahead.
                 first = first.isAfter(now) ? now : first;
                 idleSince = idleSince.isAfter(now) ? now : idleSince;
-                List<JobRun> runs = corrected(stored, now);
+                List<JobRun> runs = corrected(stored, position.from(), now);
                 if (!JobPlanner.isCurrent(position, runs, now)) {
                     position = runs.isEmpty()
                             ? planner.at(first)
@@ -262,8 +304,8 @@ final class JobRunner implements CandidacyBuilder.Task {
         /** Finds this leader's position and stores it, so that the next leader knows which times were scheduled. */
         private boolean takeOver(JobHistory.Snapshot stored) throws KeeperException, InterruptedException {
             Instant now = failover.end();
-            List<JobRun> runs = corrected(stored, now);
             JobPosition found = origin.position();
+            List<JobRun> runs = corrected(stored, found != null ? found.from() : origin.isCleared() ? now : first, now);
             Instant from = now;
             if (found != null && JobPlanner.isCurrent(found, runs, now)) {
                 from = found.from();
@@ -287,13 +329,12 @@ final class JobRunner implements CandidacyBuilder.Task {
                 session.warn("The schedule of the job at " + path + " has changed. The next run is for "
                         + position.next() + " instead of " + found.next() + ".");
             }
-            JobPosition own = written;
-            if (origin.isCleared() || (origin.isNew() && (own != null || membership.hasWaited()))) {
+            if (origin.isCleared() || (origin.isNew() && (hasWritten || membership.hasWaited()))) {
                 warnOfLoss();
-            } else if (own != null && own.from().isAfter(position.from())) {
-                session.warn("The history of the job at " + path + " has gone back from " + own.from() + " to "
-                        + position.from()
-                        + ", for example in a restore. The times in between count as missed, and may run again.");
+            }
+            if (!runs.isEmpty()) { // this leader may have waited for that run
+                Instant ended = last(runs).begun().plus(last(runs).took());
+                idleSince = ended.isAfter(idleSince) ? ended : idleSince;
             }
             if (!runs.isEmpty()
                     && last(runs).outcome() == JobRun.Outcome.LEFT
@@ -302,6 +343,10 @@ final class JobRunner implements CandidacyBuilder.Task {
                 session.warn(
                         "The run of the job at " + path + " for " + last(runs).due() + " was abandoned by "
                                 + last(runs).instance() + ", which died or lost the leadership.");
+                RunExecutor.Execution own = execution;
+                if (own == null || !JobRuns.sameAttemptAs(own.outcome().join()).test(last(runs))) {
+                    abandoned.increment();
+                }
                 JobPosition before = position;
                 position = planner.abandoned(position, now);
                 unstored = planner.dropped(before.from(), position.next(), now).orElse(null);
@@ -318,28 +363,39 @@ final class JobRunner implements CandidacyBuilder.Task {
                 throws KeeperException, InterruptedException {
             Optional<JobHistory.Snapshot> after = history.write(leadership, before, runs, position, origin.skipped());
             if (after.isPresent()) {
-                written = position;
+                hasWritten = true;
+                known.remember(path, runs);
                 Optional.ofNullable(unstored).ifPresent(dropped::add);
                 unstored = null;
             }
             return after;
         }
 
-        /** Marks the runs of earlier leaders as abandoned, and drops those that a wrong clock started. */
-        private List<JobRun> corrected(JobHistory.Snapshot stored, Instant now)
+        /**
+         * Adds the runs that a restore has removed, marks the runs of earlier leaders as abandoned, and drops those that a wrong clock started.
+         *
+         * @param from the stored position
+         */
+        private List<JobRun> corrected(JobHistory.Snapshot stored, Instant from, Instant now)
                 throws KeeperException, InterruptedException {
-            List<JobRun> runs = stored.runs().stream()
+            List<JobRun> complete = known.complete(path, stored.runs(), from, now.plus(JobPlanner.CLOCK_TOLERANCE));
+            if (!complete.equals(stored.runs())) {
+                session.warn("The history of the job at " + path + " has gone back, for example in a restore."
+                        + " This instance knows its runs up to "
+                        + last(complete).due() + ", and does not repeat them.");
+            }
+            List<JobRun> runs = complete.stream()
                     .filter(run -> !JobPlanner.isPremature(run, stored.writtenAt(), now))
                     .map(run -> run.outcome() == JobRun.Outcome.RUNNING
                             ? JobRuns.ended(run, JobRun.Outcome.LEFT, Duration.ZERO)
                             : run)
                     .toList();
-            JobRun last = stored.runs().isEmpty() ? null : last(stored.runs());
-            if (last != null && runs.size() < stored.runs().size()) {
+            JobRun last = complete.isEmpty() ? null : last(complete);
+            if (last != null && runs.size() < complete.size()) {
                 session.warn("The job at " + path + " has run for future times up to " + last.due()
                         + ", because the clock of " + last.instance()
                         + " was ahead. These runs are forgotten, and their times will run again.");
-                written = null;
+                known.forget(path);
                 if (runs.isEmpty()) {
                     first = now;
                     history.restart(now);
@@ -370,31 +426,43 @@ final class JobRunner implements CandidacyBuilder.Task {
                 return recordAndRun(
                         stored, due, isManual || repeatsManual ? instance + JobControl.MANUAL_NOTE : instance);
             } finally {
-                ended.complete(null);
+                CompletableFuture<Void> unused = settled.thenRun(() -> ended.complete(null));
             }
         }
 
         private boolean recordAndRun(JobHistory.Snapshot stored, Instant due, String runner)
                 throws KeeperException, InterruptedException {
             JobRun run = new JobRun(due, clock.instant(), Duration.ZERO, JobRun.Outcome.RUNNING, runner);
+            List<JobRun> runs = with(
+                    stored.runs(),
+                    run,
+                    other -> JobRuns.isNotStarted(other) && other.due().equals(due));
+            position = planner.started(position, due);
+            long graceNanos = TimeUnit.MILLISECONDS.toNanos(calls.client().getSessionTimeout()) / 4;
+            RunLease lease = new RunLease(leadership, graceNanos, Deadline.nanos(settings.timeLimit()));
+            ReservationKeeper keeper = new ReservationKeeper(session, path, peers, run, lease);
+            // A retry is due as soon as the lease has ended.
+            boolean isReserved = !planner.wouldRetry(runs, due)
+                    && keeper.reserve(Duration.between(clock.instant(), position.next()));
             // From here on the run may be recorded even if no reply comes, so its outcome must be stored one way or the
             // other.
-            JobRun unrecorded = JobRuns.notStarted(run);
-            position = planner.started(position, due);
+            CompletableFuture<JobRun> unrecorded = CompletableFuture.completedFuture(JobRuns.notStarted(run));
             try {
-                Optional<JobHistory.Snapshot> started = write(
-                        stored,
-                        with(
-                                stored.runs(),
-                                run,
-                                other -> JobRuns.isNotStarted(other)
-                                        && other.due().equals(due)));
-                if (started.isEmpty() || !leadership.isCurrent()) {
+                Optional<JobHistory.Snapshot> started = write(stored, runs);
+                RunExecutor.Execution call = executor
+                .new Execution(run, lease, planner.at(run.begun()).next());
+                if (started.isEmpty() || !start(call)) {
                     return false;
                 }
-                unrecorded = perform(run);
+                unrecorded = call.outcome();
+                if (isReserved) {
+                    session.userThreads().execute(() -> keeper.renewUntil(call.over()));
+                }
+                if (!call.await() || !leadership.isCurrent()) {
+                    return false;
+                }
                 idleSince = clock.instant();
-                if (write(started.get(), with(started.get().runs(), unrecorded, JobRuns.sameAttemptAs(run)))
+                if (write(started.get(), with(started.get().runs(), unrecorded.join(), JobRuns.sameAttemptAs(run)))
                         .isEmpty()) {
                     return false;
                 }
@@ -402,63 +470,52 @@ final class JobRunner implements CandidacyBuilder.Task {
                 return true;
             } finally {
                 if (unrecorded != null) {
-                    report(unrecorded);
+                    report(unrecorded, lease);
                 }
             }
         }
 
-        private JobRun perform(JobRun run) {
-            long startNanos = System.nanoTime();
-            Throwable failure = null;
-            OptionalInt exitCode = OptionalInt.empty();
-            runningThread = Thread.currentThread();
+        /** Publishes the run before it checks the leadership, so that a concurrent close finds the run or prevents it. */
+        private boolean start(RunExecutor.Execution call) {
+            RunExecutor.Execution earlier = execution;
+            execution = call;
+            boolean isStarted = false;
             try {
-                exitCode = work.run(run.due(), leadership);
-            } catch (Throwable e) { // an Error in user code too
-                failure = e;
+                if (leadership.isCurrent()) {
+                    call.start();
+                    isStarted = true;
+                }
             } finally {
-                runningThread = null;
+                execution = isStarted ? call : earlier;
             }
-            Duration took = Duration.ofNanos(System.nanoTime() - startNanos);
-            // The lease ends before the interrupt is sent. While it is valid, an interrupt is the work's own.
-            boolean unused = Thread.interrupted();
-            boolean isCutShort = !leadership.isCurrent();
-            if (failure != null && !(isCutShort && failure instanceof InterruptedException)) {
-                System.getLogger("io.matriarch.candidate")
-                        .log(Level.WARNING, "The run of the job at " + path + " for " + run.due() + " threw", failure);
-            }
-            if (isCutShort) {
-                // Work that is interrupted often returns normally, so a return does not show that it is complete.
-                session.warn(
-                        "The run of the job at " + path + " for " + run.due()
-                                + " counts as abandoned, because this instance stopped or lost the leadership before it ended.");
-                Thread.currentThread().interrupt(); // the next write must not block
-                return JobRuns.ended(run, JobRun.Outcome.LEFT, Duration.ZERO);
-            }
-            if (failure != null) {
-                session.warn("A run of the job at " + path + " failed: " + failure);
-            }
-            return exitCode.isPresent()
-                    ? JobRuns.exited(run, exitCode.getAsInt(), took)
-                    : JobRuns.ended(run, failure == null ? JobRun.Outcome.DONE : JobRun.Outcome.FAILED, took);
+            return isStarted;
         }
 
-        /** Keeps trying in the background. Waits briefly, so that the next leader usually finds the report when it starts. */
-        private void report(JobRun run) {
-            CompletableFuture<Void> stored = new CompletableFuture<>();
+        /**
+         * Stores the outcome when there is one, and keeps trying in the background. Waits briefly if the run has ended, so that the next
+         * leader usually finds the report when it starts.
+         */
+        private void report(CompletableFuture<JobRun> outcome, RunLease lease) {
+            boolean hasEnded = outcome.isDone();
+            if (hasEnded) {
+                lease.close(); // a run that has not started may still be extended
+            }
+            CompletableFuture<Void> stored = outcome.thenAcceptAsync(this::store, session.userThreads());
             reported = stored;
-            session.userThreads().execute(() -> {
-                try {
-                    history.report(run);
-                } catch (KeeperException | InterruptedException | IllegalStateException e) {
-                    // The session is closed or may not write. The run counts as abandoned.
-                } finally {
-                    stored.complete(null);
-                }
-            });
-            stored.copy()
-                    .completeOnTimeout(null, leadership.timeToStop().toNanos() / 2, TimeUnit.NANOSECONDS)
-                    .join();
+            settled = outcome.thenCompose(run ->
+                    stored.copy().completeOnTimeout(null, lease.timeToStop().toNanos() / 2, TimeUnit.NANOSECONDS));
+            if (hasEnded) {
+                settled.join();
+            }
+        }
+
+        private void store(JobRun run) {
+            known.ended(path, run);
+            try {
+                history.report(run);
+            } catch (KeeperException | InterruptedException | IllegalStateException e) {
+                // The session is closed or may not write. The run counts as abandoned.
+            }
         }
     }
 

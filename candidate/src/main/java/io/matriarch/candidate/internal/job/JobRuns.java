@@ -1,6 +1,7 @@
 package io.matriarch.candidate.internal.job;
 
 import io.matriarch.candidate.JobRun;
+import io.matriarch.candidate.internal.znode.JobControl;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -23,6 +24,13 @@ public final class JobRuns {
                 after,
                 code == 0 ? JobRun.Outcome.DONE : JobRun.Outcome.FAILED,
                 run.instance() + " (exit " + code + ")");
+    }
+
+    /** The note precedes any other, so that 0.3.0 takes it for a part of the name and still finds the others. */
+    static JobRun timedOut(JobRun run, Duration after) {
+        String instance =
+                run.instanceName() + JobControl.TIME_LIMIT_NOTE + (run.isManual() ? JobControl.MANUAL_NOTE : "");
+        return new JobRun(run.due(), run.begun(), after, JobRun.Outcome.FAILED, instance);
     }
 
     static JobRun ended(JobRun run, JobRun.Outcome how, Duration after) {

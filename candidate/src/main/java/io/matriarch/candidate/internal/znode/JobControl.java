@@ -14,5 +14,8 @@ public final class JobControl {
     /** Follows the name of the instance in the record of a requested run. */
     public static final String MANUAL_NOTE = " (manual)";
 
+    /** Follows the name of the instance in the record of a run that was stopped at its time limit. */
+    public static final String TIME_LIMIT_NOTE = " (time limit)";
+
     private JobControl() {}
 }
