@@ -83,7 +83,7 @@ class TlsMismatchTest {
                 "ensemble safe-to-stop 1 --timeout 10m OPTIONS",
                 "ensemble verify --timeout 10m OPTIONS",
                 "shell --wait 10m OPTIONS ls /",
-                "leader --timeout 10m OPTIONS")) {
+                "leader /a --timeout 10m OPTIONS")) {
             assertThat(failure(command.replace("OPTIONS", options))).as(command).contains(cause, "--context");
         }
     }
@@ -100,7 +100,7 @@ class TlsMismatchTest {
     @Test
     void logLinesOfLibraries_goToStandardError() {
         ProcessResult result = ProcessCommand.java(Start.class, "-Dmatriarch.log.level=WARN")
-                .arguments("leader", "--timeout", "10m", "--servers", "127.0.0.1:" + server.secureClientPort())
+                .arguments("leader", "/a", "--timeout=10m", "--servers", "127.0.0.1:" + server.secureClientPort())
                 .separateErrors()
                 .run();
         assertThat(result.output()).isEmpty();
