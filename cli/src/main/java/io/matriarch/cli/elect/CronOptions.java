@@ -3,7 +3,9 @@ package io.matriarch.cli.elect;
 import io.matriarch.candidate.ElectionSession;
 import io.matriarch.candidate.Schedule;
 import io.matriarch.candidate.ScheduledJob;
+import io.matriarch.cli.option.TimeSpan;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Objects;
@@ -13,7 +15,7 @@ import picocli.CommandLine.Option;
 /** The options of {@code elect --cron}. */
 final class CronOptions {
     /** The options that require {@code --cron}. */
-    static final List<String> DEPENDENT = List.of("--time-zone", "--missed-runs", "--retry-abandoned");
+    static final List<String> DEPENDENT = List.of("--time-zone", "--missed-runs", "--retry-abandoned", "--time-limit");
 
     @Option(
             names = "--cron",
@@ -25,7 +27,8 @@ final class CronOptions {
     @Option(
             names = "--time-zone",
             paramLabel = "ZONE",
-            description = "With --cron: the zone of the schedule, such as UTC. Default: the zone of this host.")
+            description = "With --cron: the zone of the schedule, such as UTC. Default: the zone that the job has, or"
+                    + " that of its first leader.")
     private @Nullable String zone;
 
     @Option(
@@ -41,12 +44,25 @@ final class CronOptions {
                     + " leadership. Default: 0.")
     private int retries;
 
+    @Option(
+            names = "--time-limit",
+            paramLabel = "TIME",
+            converter = TimeSpan.class,
+            description =
+                    "With --cron: stop a run that takes longer, as after a loss of leadership. It has then failed."
+                            + " Default: no limit.")
+    private @Nullable Long timeLimitMillis;
+
     boolean isPresent() {
         return expression != null;
     }
 
-    /** Throws IllegalArgumentException if the expression or the zone is invalid. */
+    /** Throws IllegalArgumentException if the expression, the zone or the time limit is invalid. */
     Schedule schedule() {
+        if (timeLimitMillis != null && timeLimitMillis <= 0) {
+            throw new IllegalArgumentException(
+                    "Invalid --time-limit " + timeLimitMillis + "ms: expected a positive duration, such as 30m.");
+        }
         try {
             return Schedule.cron(
                     Objects.requireNonNull(expression), zone == null ? ZoneId.systemDefault() : ZoneId.of(zone));
@@ -58,6 +74,8 @@ final class CronOptions {
 
     /** Throws IllegalArgumentException if an option is invalid. */
     ScheduledJob.Builder job(ElectionSession session, String path) {
-        return session.job(path, schedule()).missedRuns(missedRuns).retryAbandoned(retries);
+        ScheduledJob.Builder job =
+                session.job(path, schedule()).missedRuns(missedRuns).retryAbandoned(retries);
+        return timeLimitMillis == null ? job : job.timeLimit(Duration.ofMillis(timeLimitMillis));
     }
 }

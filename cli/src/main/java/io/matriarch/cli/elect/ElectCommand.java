@@ -118,6 +118,9 @@ import picocli.CommandLine.Spec;
                     + " repeat a run that fails. A job takes no --data, --health, --http or --priority. A stop"
                     + " between runs exits with 0. If no server is reachable then, a run that has ended since the"
                     + " connection was lost counts as abandoned.",
+            "%nA run continues while no server is reachable, until another run can be due. A host on which COMMAND"
+                    + " is missing stays out of the job. After a run that exits with 126 or 127, another instance"
+                    + " gets the next one.",
             "%nLimitations:",
             "The JVM reserves SIGQUIT, and prints its threads to standard error. Use --stop-signal QUIT"
                     + " and SIGTERM. Ctrl-C reaches the command twice: as SIGINT from the terminal, and as the stop"
@@ -436,7 +439,7 @@ public final class ElectCommand implements Callable<Integer> {
         CommandRunner prepared = Objects.requireNonNull(runner);
         CronMetrics runs = new CronMetrics(path);
         serveMetrics(session).ifPresent(endpoint -> endpoint.add(runs));
-        ScheduledJob job = cron.job(session, path).startWithExitCode(new CronWork(prepared, runs, this::say));
+        ScheduledJob job = new CronWork(prepared, runs, this::say, this::complain).start(cron.job(session, path));
         // The command is stopped by then, so an unreachable server need not delay the exit.
         opened.push(() -> {
             boolean isClosed = CompletableFuture.runAsync(() -> job.close(RECORDING_TIME), task -> {

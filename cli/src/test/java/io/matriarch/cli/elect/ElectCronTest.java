@@ -11,6 +11,8 @@ import io.matriarch.junit.VerifyTier;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
@@ -23,6 +25,7 @@ import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** {@code elect --cron} and {@code --no-wait}. Jobs catch up on past years, so that no test waits for a scheduled time. */
@@ -105,12 +108,42 @@ class ElectCronTest {
     }
 
     @Test
-    void aRunIsKilledWhenTheLeaseEnds() throws Exception {
+    void aRunIsKilledWhenTheLeaseEnds_ifItsRetryIsThenDue() throws Exception {
         jobExistsSince(newYear.minusDays(1).toInstant());
-        RunningElect only = job("trap '' TERM; echo runs; " + IDLE, "--grace", "1h");
+        RunningElect only = job("trap '' TERM; echo runs; " + IDLE, "--grace", "1h", "--retry-abandoned", "1");
         only.await("^runs$");
         fixture.ensemble().kill(1);
         only.await("was killed");
+    }
+
+    @Test
+    void aRunFinishesWithoutServers(@TempDir Path directory) throws Exception {
+        jobExistsSince(newYear.minusDays(1).toInstant());
+        Path done = directory.resolve("done");
+        RunningElect only =
+                job("echo runs; until [ -e " + done + " ]; do sleep 0.1; done; exit 3", "--metrics", "127.0.0.1:0");
+        String port = only.await("on port (\\d+)").group(1);
+        only.await("^runs$");
+        fixture.ensemble().kill(1);
+        // The session reports an outage only after the lease has ended.
+        await().untilAsserted(() ->
+                assertThat(get(port, "/metrics").body()).containsPattern("matriarch_session_problems\\{[^}]*} [1-9]"));
+        Files.createFile(done);
+        assertThat(only.await("the run for \\S+ (.*)").group(1)).isEqualTo("exited with status 3");
+    }
+
+    @Test
+    void aRunIsStoppedAtItsTimeLimit() throws Exception {
+        jobExistsSince(newYear.minusDays(1).toInstant());
+        job("trap 'exit 0' TERM; " + IDLE, "--time-limit", "500ms").await("time limit");
+        await().untilAsserted(() -> assertThat(leader()).contains("timed out"));
+    }
+
+    @Test
+    void aHostThatCannotStartAProgramLeavesTheNextRunToAnother() throws Exception {
+        jobExistsSince(newYear.minusYears(1).minusDays(1).toInstant());
+        job("exec /no/such/program").await("another instance gets the next run");
+        await().untilAsserted(() -> assertThat(leader()).contains("127").doesNotContain("leads"));
     }
 
     @Test
