@@ -75,10 +75,6 @@ final class LeaderContainer {
         return served == null;
     }
 
-    boolean hasStoredProgress() {
-        return true;
-    }
-
     boolean mustStop() {
         return container.isConsuming() && !isServing();
     }
