@@ -1,5 +1,6 @@
 package io.matriarch.candidate.internal.blocking;
 
+import io.matriarch.candidate.internal.session.Requests;
 import io.matriarch.candidate.internal.session.Session;
 import io.matriarch.candidate.internal.session.WatchScope;
 import io.matriarch.candidate.internal.znode.ResultCodes;
@@ -19,7 +20,6 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Op;
-import org.apache.zookeeper.OpResult;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Stat;
@@ -115,14 +115,11 @@ public final class BlockingRequests {
 
     /** Null if the znode does not exist. */
     public @Nullable Stat exists(String path) throws KeeperException, InterruptedException {
-        return this.<Optional<Stat>>ifPresent(
-                        path,
-                        (client, reply) -> client.exists(
+        return this.<Optional<Stat>>ifPresent(path, (client, reply) -> Requests.on(client)
+                        .exists(
                                 path,
-                                false,
                                 (code, p, context, stat) ->
-                                        reply.accept(ResultCodes.codeOf(code), Optional.ofNullable(stat)),
-                                null))
+                                        reply.accept(ResultCodes.codeOf(code), Optional.ofNullable(stat))))
                 .flatMap(stat -> stat)
                 .orElse(null);
     }
@@ -135,14 +132,11 @@ public final class BlockingRequests {
     }
 
     public Optional<Znode> read(String path) throws KeeperException, InterruptedException {
-        return ifPresent(
-                path,
-                (client, reply) -> client.getData(
+        return ifPresent(path, (client, reply) -> Requests.on(client)
+                .getData(
                         path,
-                        false,
                         (code, p, context, content, stat) -> reply.accept(
-                                ResultCodes.codeOf(code), new Znode(content == null ? new byte[0] : content, stat)),
-                        null));
+                                ResultCodes.codeOf(code), new Znode(content == null ? new byte[0] : content, stat))));
     }
 
     /**
@@ -174,33 +168,28 @@ public final class BlockingRequests {
             AtomicInteger missing = new AtomicInteger(paths.size());
             for (String path : paths) {
                 AtomicReference<byte[]> data = new AtomicReference<>(new byte[0]);
-                client.getData(
-                        path,
-                        false,
-                        (code, p, context, content, stat) -> {
-                            failure.compareAndSet(Code.OK, ResultCodes.codeOf(code));
-                            data.set(content == null ? new byte[0] : content);
-                        },
-                        null);
-                client.getACL(
-                        path,
-                        new Stat(),
-                        (code, p, context, acl, stat) -> {
-                            failure.compareAndSet(Code.OK, ResultCodes.codeOf(code));
-                            copies.add(new Copy(Objects.requireNonNull(data.get()), acl));
-                            if (missing.decrementAndGet() == 0) {
-                                reply.accept(Objects.requireNonNull(failure.get()), copies);
-                            }
-                        },
-                        null);
+                Requests.on(client).getData(path, (code, p, context, content, stat) -> {
+                    failure.compareAndSet(Code.OK, ResultCodes.codeOf(code));
+                    data.set(content == null ? new byte[0] : content);
+                });
+                Requests.on(client).getACL(path, (code, p, context, acl, stat) -> {
+                    failure.compareAndSet(Code.OK, ResultCodes.codeOf(code));
+                    copies.add(new Copy(Objects.requireNonNull(data.get()), acl));
+                    if (missing.decrementAndGet() == 0) {
+                        reply.accept(Objects.requireNonNull(failure.get()), copies);
+                    }
+                });
             }
         });
     }
 
     /** The transaction is sent again if no reply comes, so it must be safe to repeat. {@link Receipts} makes any transaction safe. */
     public Outcome multi(List<Op> ops) throws KeeperException, InterruptedException {
-        Reply<Integer> reply = send((client, answer) -> client.multi(
-                ops, (code, p, context, results) -> answer.accept(ResultCodes.codeOf(code), failedOp(results)), null));
+        Reply<Integer> reply = send((client, answer) -> Requests.on(client)
+                .multi(
+                        ops,
+                        (code, p, context, results) ->
+                                answer.accept(ResultCodes.codeOf(code), ResultCodes.failedOp(results))));
         return new Outcome(reply.code, reply.value, reply.wasRetried);
     }
 
@@ -208,15 +197,6 @@ public final class BlockingRequests {
     public boolean claim(Op guard, String path) throws KeeperException, InterruptedException {
         Outcome outcome = multi(List.of(guard, Op.delete(path, -1)));
         return outcome.isOk(Code.NONODE) || (outcome.wasRetried && outcome.failedAt(1, Code.NONODE));
-    }
-
-    private static int failedOp(@Nullable List<OpResult> results) {
-        for (int i = 0; results != null && i < results.size(); i++) {
-            if (results.get(i) instanceof OpResult.ErrorResult error && error.getErr() != Code.OK.intValue()) {
-                return i;
-            }
-        }
-        return -1;
     }
 
     /** Creates a persistent znode and its ancestors. An existing znode is left as it is. */
@@ -227,13 +207,13 @@ public final class BlockingRequests {
     /** Creates a znode and its missing ancestors. Returns false if it exists, possibly from an attempt whose reply was lost. */
     public boolean create(String path, byte[] content, CreateMode mode) throws KeeperException, InterruptedException {
         while (true) {
-            Code code = this.<Boolean>send((client, reply) -> client.create(
-                            path,
-                            content,
-                            session.acl(),
-                            mode,
-                            (number, p, context, name) -> reply.accept(ResultCodes.codeOf(number), true),
-                            null))
+            Code code = this.<Boolean>send((client, reply) -> Requests.on(client)
+                            .create(
+                                    path,
+                                    content,
+                                    session.acl(),
+                                    mode,
+                                    (number, p, context, name) -> reply.accept(ResultCodes.codeOf(number), true)))
                     .code;
             if (code == Code.OK || code == Code.NODEEXISTS) {
                 return code == Code.OK;

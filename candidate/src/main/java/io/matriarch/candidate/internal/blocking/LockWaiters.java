@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Queues the callers that wait for a lock on one session, so that only the first few have a znode. Every handover lists all znodes of a
- * lock, and thousands of such lists would delay the session's lease renewals. Counters and queues limit their callers in the same way.
+ * lock, and thousands of such lists would delay the session's other recipes. Counters and queues limit their callers in the same way.
  * Thread-safe.
  */
 public final class LockWaiters {

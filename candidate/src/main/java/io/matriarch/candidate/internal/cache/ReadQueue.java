@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 
 /**
  * The znodes that a recipe still has to read, with a limit on the reads in flight. A session answers requests in order, so an unlimited
- * burst of reads would delay the lease renewals behind it. Used on the session's thread.
+ * burst of reads would delay all other recipes. Used on the session's thread.
  */
 final class ReadQueue {
     static final int MAX_IN_FLIGHT = 32;

@@ -7,6 +7,7 @@ import io.matriarch.candidate.internal.client.ClientFeature;
 import io.matriarch.candidate.internal.concurrent.Deadline;
 import io.matriarch.candidate.internal.concurrent.SerialExecutor;
 import io.matriarch.candidate.internal.session.Problems;
+import io.matriarch.candidate.internal.session.Requests;
 import io.matriarch.candidate.internal.session.Session;
 import io.matriarch.candidate.internal.session.SessionListener;
 import io.matriarch.candidate.internal.session.WatchScope;
@@ -224,12 +225,11 @@ public final class TreeCache implements AutoCloseable, SessionListener {
         ZooKeeper client = session.keeper().present();
         if (client != null) {
             Executor ifCurrent = ifCurrent(client);
-            client.getData(
-                    path,
-                    false,
-                    (code, p, context, content, stat) ->
-                            ifCurrent.execute(() -> answered(client, path, ResultCodes.codeOf(code), content, stat)),
-                    null);
+            Requests.on(client)
+                    .getData(
+                            path,
+                            (code, p, context, content, stat) -> ifCurrent.execute(
+                                    () -> answered(client, path, ResultCodes.codeOf(code), content, stat)));
         }
     }
 

@@ -11,6 +11,7 @@ import io.matriarch.candidate.internal.znode.ResultCodes;
 import io.matriarch.candidate.internal.znode.SequenceNumber;
 import io.matriarch.candidate.internal.znode.ZnodePaths;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -141,7 +142,20 @@ final class Campaign {
     /** Why this candidate cannot take part, or null. */
     @Nullable
     Problem problem() {
-        return isFinished ? null : problem;
+        if (isFinished) {
+            return null;
+        }
+        return problem != null
+                ? problem
+                : predecessorMismatch().map(why -> Problems.of(false, why)).orElse(null);
+    }
+
+    /** Only the candidate directly behind a foreign znode watches it, and so knows when the problem ends. */
+    private Optional<String> predecessorMismatch() {
+        return Optional.ofNullable(awaitedPath())
+                .map(ZnodePaths::nameOf)
+                .filter(settings::isIgnoredBy)
+                .map(name -> ForeignZnodes.describe(settings, name));
     }
 
     private final class EventHandler implements CampaignEvent.Handler {
@@ -253,6 +267,10 @@ final class Campaign {
                 problem = settings.goal() == CampaignGoal.MEMBERSHIP ? null : problem;
                 if (position.isWatched(own.path())) {
                     tenure.becomeEligible(now, sessionId, timeoutMillis);
+                    if (settings.goal() != CampaignGoal.MEMBERSHIP && tenure.isStranded()) {
+                        // The confirmation overtook this read, and is too old by now.
+                        tenure.confirm(now, own.path(), timeoutMillis);
+                    }
                 }
             }
         }
@@ -262,10 +280,7 @@ final class Campaign {
             switch (event.code()) {
                 case OK -> {
                     problem = null;
-                    String predecessor = ZnodePaths.nameOf(position.watched());
-                    if (settings.isIgnoredBy(predecessor)) {
-                        reportMismatch(ForeignZnodes.describe(settings, predecessor));
-                    }
+                    predecessorMismatch().ifPresent(Campaign.this::warnOfMismatch);
                     outbox.notifyListener(new CandidacyEvent.Waiting(own.path(), position.watched()));
                     if (!tenure.hasRead(own.path())) {
                         outbox.request(generation -> new CampaignEffect.ReadOwnNode(generation, own.path()));
@@ -437,11 +452,10 @@ final class Campaign {
     /** Rejoins at the end of the queue, where the rival blocks this candidate like any other predecessor. */
     private void yieldToRival(String mismatch) {
         resign(new Lease.End(EndReason.ZNODE_LOST, "a client with another layout does not wait for it"), 0, null);
-        reportMismatch(mismatch);
+        warnOfMismatch(mismatch);
     }
 
-    private void reportMismatch(String mismatch) {
-        problem = Problems.of(false, mismatch);
+    private void warnOfMismatch(String mismatch) {
         if (!mismatch.equals(reportedMismatch)) {
             reportedMismatch = mismatch;
             outbox.notifyListener(CandidacyEvent.Warning.of(mismatch));

@@ -2,6 +2,7 @@ package io.matriarch.candidate.internal.election;
 
 import io.matriarch.candidate.internal.client.ClientFeature;
 import io.matriarch.candidate.internal.session.ChildLists;
+import io.matriarch.candidate.internal.session.Requests;
 import io.matriarch.candidate.internal.session.Session;
 import io.matriarch.candidate.internal.session.SessionKeeper;
 import io.matriarch.candidate.internal.session.WatchScope;
@@ -9,6 +10,7 @@ import io.matriarch.candidate.internal.znode.ResultCodes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException.Code;
@@ -83,26 +85,28 @@ final class CampaignClient {
     void createParent(CampaignEffect.CreateParent effect) {
         ZooKeeper client = keeper.client();
         CreateMode mode = effect.isContainer() ? CreateMode.CONTAINER : CreateMode.PERSISTENT;
-        client.create(
-                effect.path(),
-                NO_CONTENT,
-                acl,
-                mode,
-                (code, path, context, name, stat) ->
-                        deliver(client, new CampaignEvent.ParentCreated(effect.generation(), ResultCodes.codeOf(code))),
-                null);
+        Requests.on(client)
+                .create(
+                        effect.path(),
+                        NO_CONTENT,
+                        acl,
+                        mode,
+                        (code, path, context, name, stat) -> deliver(
+                                client,
+                                new CampaignEvent.ParentCreated(effect.generation(), ResultCodes.codeOf(code))));
     }
 
     void createNode(CampaignEffect.CreateNode effect) {
         ZooKeeper client = keeper.client();
-        client.create(
-                effect.pathPrefix(),
-                content.forCreation(),
-                acl,
-                CreateMode.EPHEMERAL_SEQUENTIAL,
-                (code, path, context, name) -> deliver(
-                        client, new CampaignEvent.NodeCreated(effect.generation(), ResultCodes.codeOf(code), name)),
-                null);
+        Requests.on(client)
+                .create(
+                        effect.pathPrefix(),
+                        content.forCreation(),
+                        acl,
+                        CreateMode.EPHEMERAL_SEQUENTIAL,
+                        (code, path, context, name) -> deliver(
+                                client,
+                                new CampaignEvent.NodeCreated(effect.generation(), ResultCodes.codeOf(code), name)));
     }
 
     void findOwn(CampaignEffect.FindOwn effect) {
@@ -112,15 +116,15 @@ final class CampaignClient {
             return;
         }
         AtomicInteger synced = sync(client);
-        client.getEphemerals(
-                effect.pathPrefix(),
-                (code, context, paths) -> deliver(
-                        client,
-                        new CampaignEvent.OwnFound(
-                                effect.generation(),
-                                ResultCodes.codeOf(code == OK ? synced.get() : code),
-                                paths == null || paths.isEmpty() ? null : paths.get(0))),
-                null);
+        Requests.on(client)
+                .getEphemerals(
+                        effect.pathPrefix(),
+                        (code, context, paths) -> deliver(
+                                client,
+                                new CampaignEvent.OwnFound(
+                                        effect.generation(),
+                                        ResultCodes.codeOf(code == OK ? synced.get() : code),
+                                        paths == null || paths.isEmpty() ? null : paths.get(0))));
     }
 
     void list(CampaignEffect.ListCandidates effect) {
@@ -142,7 +146,7 @@ final class CampaignClient {
     /** Sends a sync. The next request's reply arrives after this one, and must be discarded if the sync failed. */
     private AtomicInteger sync(ZooKeeper client) {
         AtomicInteger outcome = new AtomicInteger(Code.SYSTEMERROR.intValue());
-        client.sync(parent, (code, path, context) -> outcome.set(code), null);
+        Requests.on(client).sync(parent, (code, path, context) -> outcome.set(code));
         return outcome;
     }
 
@@ -177,21 +181,32 @@ final class CampaignClient {
         }
     }
 
-    void confirm(CampaignEffect.Confirm effect) {
+    /** @param isLeading whether the reply is urgent; any thread may call it */
+    void confirm(CampaignEffect.Confirm effect, BooleanSupplier isLeading) {
         ZooKeeper client = keeper.client();
-        renewals.confirm(
-                client, effect.path(), code -> deliver(client, new CampaignEvent.Confirmed(effect.generation(), code)));
+        renewals.confirm(client, effect.path(), code -> {
+            CampaignEvent reply = new CampaignEvent.Confirmed(effect.generation(), code);
+            if (isLeading.getAsBoolean()) {
+                keeper.urgently(() -> {
+                    if (keeper.present() == client) {
+                        events.accept(reply);
+                    }
+                });
+            } else {
+                deliver(client, reply);
+            }
+        });
     }
 
     void withdraw(CampaignEffect.Withdraw effect) {
         isWaiting = false;
         ZooKeeper client = keeper.client();
-        client.delete(
-                effect.path(),
-                -1,
-                (code, path, context) ->
-                        deliver(client, new CampaignEvent.Withdrawn(effect.generation(), ResultCodes.codeOf(code))),
-                null);
+        Requests.on(client)
+                .delete(
+                        effect.path(),
+                        -1,
+                        (code, path, context) -> deliver(
+                                client, new CampaignEvent.Withdrawn(effect.generation(), ResultCodes.codeOf(code))));
     }
 
     void handOver(CampaignEffect.Yield effect) {
@@ -199,11 +214,11 @@ final class CampaignClient {
         List<Op> ops = new ArrayList<>();
         ops.add(Op.check(effect.successor(), -1));
         effect.paths().forEach(path -> ops.add(Op.delete(path, -1)));
-        client.multi(
-                ops,
-                (code, path, context, results) ->
-                        deliver(client, new CampaignEvent.Yielded(effect.generation(), ResultCodes.codeOf(code))),
-                null);
+        Requests.on(client)
+                .multi(
+                        ops,
+                        (code, path, context, results) -> deliver(
+                                client, new CampaignEvent.Yielded(effect.generation(), ResultCodes.codeOf(code))));
     }
 
     private interface ReadReply {

@@ -308,17 +308,19 @@ public final class Candidate implements AutoCloseable {
 
     private void handle(CampaignEvent event) {
         try {
-            for (CampaignEffect effect : List.copyOf(campaign.step(SuspendAwareClock.now(), event))) {
-                effect.performOn(effects);
-            }
-        } finally {
-            setTimer();
+            List<CampaignEffect> pending = List.copyOf(campaign.step(SuspendAwareClock.now(), event));
+            // Before the effects, so that a new leader no longer reports why it could not lead.
             Problem current = campaign.problem();
             if (current == null) {
                 problem.clear();
             } else {
                 problem.set(current);
             }
+            for (CampaignEffect effect : pending) {
+                effect.performOn(effects);
+            }
+        } finally {
+            setTimer();
         }
     }
 
@@ -335,9 +337,15 @@ public final class Candidate implements AutoCloseable {
             previous.cancel(false);
         }
         long deadline = campaign.deadlineNanos();
-        timer = deadline == Deadline.NEVER
-                ? null
-                : session.after(deadline - SuspendAwareClock.now(), () -> handle(new CampaignEvent.TimePassed()));
+        long nanos = deadline - SuspendAwareClock.now();
+        Runnable timePassed = () -> handle(new CampaignEvent.TimePassed());
+        if (deadline == Deadline.NEVER) {
+            timer = null;
+        } else if (campaign.lease() == null) {
+            timer = session.after(nanos, timePassed);
+        } else {
+            timer = session.keeper().urgentlyAfter(nanos, timePassed);
+        }
     }
 
     private void withdraw(CampaignEffect.Withdraw effect) {
@@ -464,7 +472,7 @@ public final class Candidate implements AutoCloseable {
 
         @Override
         public void on(CampaignEffect.Confirm effect) {
-            client.confirm(effect);
+            client.confirm(effect, () -> held != null);
         }
 
         @Override

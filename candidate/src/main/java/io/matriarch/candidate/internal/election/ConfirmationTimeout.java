@@ -104,7 +104,7 @@ final class ConfirmationTimeout implements SessionListener {
         }
 
         private void schedule(long nanos) {
-            timer = session.after(nanos, this::overdue);
+            timer = session.keeper().urgentlyAfter(nanos, this::overdue);
         }
 
         private void cancel() {
@@ -124,7 +124,7 @@ final class ConfirmationTimeout implements SessionListener {
                 client.leasesEndAt(Lease.endNanos(sentNanos, client.getSessionTimeout()));
                 Optional.ofNullable(otherServer).ifPresent(SharedProbe.Subscription::outdateResults);
             }
-            session.execute(() -> {
+            session.keeper().urgently(() -> {
                 cancel();
                 boolean isOnThisConnection = timed.remove(this);
                 if (isOnThisConnection && code == Code.SESSIONMOVED) {
@@ -147,7 +147,7 @@ final class ConfirmationTimeout implements SessionListener {
                             List.of(session.probeKey(), client.server()),
                             sentNanos,
                             client::probe,
-                            server -> session.execute(() -> found(server)));
+                            server -> session.keeper().urgently(() -> found(server)));
                     otherServer = known;
                 }
                 // Slightly less than the interval, so that a timer that fires early does not skip a probe.
@@ -167,8 +167,9 @@ final class ConfirmationTimeout implements SessionListener {
                 cancel();
                 long intervalNanos = Lease.renewalNanos(grantedMillis);
                 long graceNanos = Math.min(resultAgeNanos().orElse(0), intervalNanos / 4);
-                timer = session.after(
-                        Math.max(intervalNanos - waitedNanos(), graceNanos), () -> moveIfStillSilent(server));
+                timer = session.keeper()
+                        .urgentlyAfter(
+                                Math.max(intervalNanos - waitedNanos(), graceNanos), () -> moveIfStillSilent(server));
             }
         }
 

@@ -1,5 +1,6 @@
 package io.matriarch.candidate.internal.election;
 
+import io.matriarch.candidate.internal.session.Requests;
 import io.matriarch.candidate.internal.session.Session;
 import io.matriarch.candidate.internal.session.SessionListener;
 import io.matriarch.candidate.internal.znode.ResultCodes;
@@ -49,13 +50,8 @@ final class ContentPublisher implements SessionListener {
         }
         isInFlight = true;
         ZooKeeper client = session.keeper().client();
-        client.setData(
-                znode,
-                sent,
-                -1,
-                (code, p, context, stat) ->
-                        session.keeper().runFor(client, () -> answered(ResultCodes.codeOf(code), sent)),
-                null);
+        Requests.on(client).setData(znode, sent, -1, (code, p, context, stat) -> session.keeper()
+                .runFor(client, () -> answered(ResultCodes.codeOf(code), sent)));
     }
 
     private void answered(Code code, byte[] sent) {

@@ -1,5 +1,6 @@
 package io.matriarch.candidate.internal.election;
 
+import io.matriarch.candidate.internal.session.Requests;
 import io.matriarch.candidate.internal.session.Session;
 import io.matriarch.candidate.internal.znode.LeaderRecord;
 import io.matriarch.candidate.internal.znode.ResultCodes;
@@ -51,25 +52,23 @@ final class LeaderRecorder {
         if (client == null || lease == null || (!lease.isCurrent() && stuckSince == null)) {
             return;
         }
-        client.getData(
-                ZnodePaths.parentOf(lease.path()),
-                false,
-                (code, path, context, content, stat) -> {
-                    if (stat != null && LeaderRecord.mayReplace(content)) {
-                        session.execute(() -> write(client, lease, stat.getVersion()));
-                    }
-                    retryIfUndecided(code);
-                },
-                null);
+        Requests.on(client).getData(ZnodePaths.parentOf(lease.path()), (code, path, context, content, stat) -> {
+            if (stat != null && LeaderRecord.mayReplace(content)) {
+                session.execute(() -> write(client, lease, stat.getVersion()));
+            }
+            retryIfUndecided(code);
+        });
     }
 
     private void write(ZooKeeper client, Lease lease, int version) {
         LeaderRecord record =
                 new LeaderRecord(ZnodePaths.nameOf(lease.path()), Instant.ofEpochMilli(sinceMillis), stuckSince);
-        client.multi(
-                List.of(lease.guard(), Op.setData(ZnodePaths.parentOf(lease.path()), record.content(), version)),
-                (code, path, context, results) -> retryIfUndecided(code),
-                null);
+        Requests.on(client)
+                .multi(
+                        List.of(
+                                lease.guard(),
+                                Op.setData(ZnodePaths.parentOf(lease.path()), record.content(), version)),
+                        (code, path, context, results) -> retryIfUndecided(code));
     }
 
     /** The version has changed if an earlier record of this candidate was in flight. */

@@ -3,6 +3,7 @@ package io.matriarch.candidate.internal.election;
 import io.matriarch.candidate.Member;
 import io.matriarch.candidate.internal.concurrent.SerialExecutor;
 import io.matriarch.candidate.internal.session.Problems;
+import io.matriarch.candidate.internal.session.Requests;
 import io.matriarch.candidate.internal.session.Session;
 import io.matriarch.candidate.internal.session.SessionListener;
 import io.matriarch.candidate.internal.session.WatchScope;
@@ -88,7 +89,7 @@ public final class LeaderTracker implements AutoCloseable {
         if (isSyncNeeded) {
             // Without the sync, a lagging server could report that there are no candidates.
             synced.set(Code.SYSTEMERROR.intValue());
-            client.sync(path, (code, p, context) -> synced.set(code), null);
+            Requests.on(client).sync(path, (code, p, context) -> synced.set(code));
         }
         session.services().childLists().listCandidates(client, path, null, (code, names) -> session.keeper()
                 .runFor(client, () -> {

@@ -8,21 +8,34 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Op;
+import org.apache.zookeeper.OpResult;
 import org.apache.zookeeper.ZooKeeper;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends the confirmations of all leases on a session that are due together as one transaction. {@link Tenure} makes them due at the same
  * instants. Used on the session's thread.
+ *
+ * <p>Confirmations are urgent on that thread, and bypass the client's {@code RequestWindow}. So a renewal is behind at most that window and
+ * a few earlier confirmations, however many requests the recipes make.
  */
 final class LeaseRenewals {
     /** The size of a check in a multi, without its path. */
     private static final int CHECK_BYTES = 20;
+
+    /** With this many transactions in flight, further confirmations wait for the first reply and share the next one. */
+    static final int MAX_IN_FLIGHT = 4;
 
     private final Session session;
     private final ConfirmationTimeout timeout;
     private final List<Renewal> waiting = new ArrayList<>();
 
     private final Runnable flush = this::flush;
+
+    /** The transactions of {@link #lastClient} without a reply. An earlier client may take long to fail its own. */
+    private int inFlight;
+
+    private @Nullable ZooKeeper lastClient;
 
     private record Renewal(ZooKeeper client, String path, Consumer<Code> then) {}
 
@@ -39,17 +52,25 @@ final class LeaseRenewals {
 
     /** Checks in a committed transaction that {@code path} exists. {@code then} runs on the client's event thread. */
     void confirm(ZooKeeper client, String path, Consumer<Code> then) {
+        if (client != lastClient) {
+            lastClient = client;
+            inFlight = 0;
+            waiting.clear(); // their campaigns have seen the session end
+        }
         if (waiting.isEmpty()) {
-            session.execute(flush);
+            session.keeper().urgently(flush);
         }
         waiting.add(new Renewal(client, path, then));
     }
 
     private void flush() {
+        if (waiting.isEmpty() || inFlight >= MAX_IN_FLIGHT) {
+            return;
+        }
         List<Renewal> batch = new ArrayList<>();
         int bytes = 0;
         for (Renewal renewal : waiting) {
-            if (!batch.isEmpty() && (bytes > Limits.maxRequestBytes() / 4 || batch.get(0).client != renewal.client)) {
+            if (bytes > Limits.maxRequestBytes() / 4) {
                 send(batch);
                 batch = new ArrayList<>();
                 bytes = 0;
@@ -68,6 +89,10 @@ final class LeaseRenewals {
             checks.add(Op.check(renewal.path, -1));
         }
         ZooKeeper client = batch.get(0).client;
+        if (client != lastClient) {
+            return;
+        }
+        inFlight++;
         ConfirmationTimeout.Confirmation timed = timeout.start(client);
         client.multi(
                 checks,
@@ -76,19 +101,34 @@ final class LeaseRenewals {
                     if (timed != null) {
                         timed.answered(ResultCodes.codeOf(code));
                     }
-                    answered(batch, ResultCodes.codeOf(code));
+                    answered(batch, ResultCodes.codeOf(code), results);
+                    session.keeper().urgently(() -> {
+                        inFlight -= client == lastClient ? 1 : 0;
+                        flush();
+                    });
                 },
                 null);
     }
 
-    private void answered(List<Renewal> batch, Code code) {
+    private void answered(List<Renewal> batch, Code code, @Nullable List<OpResult> results) {
         if (code == Code.OK || ResultCodes.isUnanswered(code) || batch.size() == 1) {
             for (Renewal renewal : batch) {
                 renewal.then.accept(code);
             }
         } else {
             // One failed check aborts the transaction, and says nothing about the other leases.
-            session.execute(() -> batch.forEach(renewal -> send(List.of(renewal))));
+            session.keeper().urgently(() -> sendInParts(batch, Math.max(0, ResultCodes.failedOp(results))));
+        }
+    }
+
+    /** Isolates the failed check. The checks after it are halved, so that many failures take few round trips. */
+    private void sendInParts(List<Renewal> batch, int failed) {
+        int from = 0;
+        for (int to : new int[] {failed, failed + 1, (failed + 1 + batch.size()) / 2, batch.size()}) {
+            if (from < to) {
+                send(batch.subList(from, to));
+                from = to;
+            }
         }
     }
 }

@@ -85,6 +85,11 @@ final class Tenure {
         }
     }
 
+    /** Whether there is neither a lease nor a confirmation in flight that could grant one. */
+    boolean isStranded() {
+        return lease == null && !isAwaitingReply;
+    }
+
     /** Requires a new read of the znode before the next lease. */
     void forgetRead() {
         readPath = "";

@@ -5,6 +5,7 @@ import io.matriarch.candidate.internal.blocking.TimeLimit;
 import io.matriarch.candidate.internal.cache.MemberCache;
 import io.matriarch.candidate.internal.concurrent.Deadline;
 import io.matriarch.candidate.internal.election.Candidate;
+import io.matriarch.candidate.internal.session.Requests;
 import io.matriarch.candidate.internal.session.Session;
 import io.matriarch.candidate.internal.znode.ResultCodes;
 import java.nio.charset.StandardCharsets;
@@ -208,26 +209,18 @@ public final class BarrierParty implements AutoCloseable {
     }
 
     private void mark(Entering party, Runnable then) {
-        change(
-                party,
-                "creating",
-                then,
-                (client, reply) -> client.create(
+        change(party, "creating", then, (client, reply) -> Requests.on(client)
+                .create(
                         path + "/" + MARK,
                         new byte[0],
                         session.acl(),
                         CreateMode.EPHEMERAL,
-                        (code, p, context, name) -> reply.accept(ResultCodes.codeOf(code)),
-                        null));
+                        (code, p, context, name) -> reply.accept(ResultCodes.codeOf(code))));
     }
 
     private void erase(Waiting party) {
-        change(
-                party,
-                "deleting",
-                () -> {},
-                (client, reply) -> client.delete(
-                        path + "/" + MARK, -1, (code, p, context) -> reply.accept(ResultCodes.codeOf(code)), null));
+        change(party, "deleting", () -> {}, (client, reply) -> Requests.on(client)
+                .delete(path + "/" + MARK, -1, (code, p, context) -> reply.accept(ResultCodes.codeOf(code))));
     }
 
     /** Creates or deletes the marker, on the session's thread. Retries until the outcome is known. Runs {@code then} on success. */

@@ -7,6 +7,7 @@ import io.matriarch.candidate.internal.session.ChangeSignal;
 import io.matriarch.candidate.internal.session.ChildLists;
 import io.matriarch.candidate.internal.session.ContenderFilter;
 import io.matriarch.candidate.internal.session.Problems;
+import io.matriarch.candidate.internal.session.Requests;
 import io.matriarch.candidate.internal.session.Session;
 import io.matriarch.candidate.internal.session.WatchScope;
 import io.matriarch.candidate.internal.znode.Contenders;
@@ -110,11 +111,11 @@ final class ForeignPermits implements Rivals {
             return CompletableFuture.completedFuture(false);
         }
         CompletableFuture<Boolean> isOwn = new CompletableFuture<>();
-        client.exists(
-                root,
-                false,
-                (code, path, context, stat) -> isOwn.complete(stat != null && stat.getNumChildren() == OWN_CHILDREN),
-                null);
+        Requests.on(client)
+                .exists(
+                        root,
+                        (code, path, context, stat) ->
+                                isOwn.complete(stat != null && stat.getNumChildren() == OWN_CHILDREN));
         return isOwn;
     }
 

@@ -1,6 +1,7 @@
 package io.matriarch.candidate.internal.queue;
 
 import io.matriarch.candidate.internal.blocking.BlockingRequests;
+import io.matriarch.candidate.internal.session.Requests;
 import io.matriarch.candidate.internal.session.Session;
 import io.matriarch.candidate.internal.znode.Limits;
 import io.matriarch.candidate.internal.znode.ResultCodes;
@@ -205,15 +206,11 @@ final class HeadClaim implements QueueClaim {
             return true;
         }
         // Without a read first, so that the caller's next take finds the item.
-        client.delete(
-                mark,
-                markVersion,
-                (code, path, context) -> {
-                    if (ResultCodes.codeOf(code) != Code.OK) {
-                        deleteMarkIfOwned();
-                    }
-                },
-                null);
+        Requests.on(client).delete(mark, markVersion, (code, path, context) -> {
+            if (ResultCodes.codeOf(code) != Code.OK) {
+                deleteMarkIfOwned();
+            }
+        });
         return true;
     }
 

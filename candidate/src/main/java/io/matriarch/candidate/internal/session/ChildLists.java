@@ -115,17 +115,13 @@ public final class ChildLists {
                 send();
                 return;
             }
-            client.exists(
-                    path,
-                    false,
-                    (code, p, context, stat) -> {
-                        if (ResultCodes.codeOf(code) == Code.OK) {
-                            counted(stat.getNumChildren());
-                        } else {
-                            finish(ResultCodes.codeOf(code), null);
-                        }
-                    },
-                    null);
+            Requests.on(client).exists(path, (code, p, context, stat) -> {
+                if (ResultCodes.codeOf(code) == Code.OK) {
+                    counted(stat.getNumChildren());
+                } else {
+                    finish(ResultCodes.codeOf(code), null);
+                }
+            });
         }
 
         void counted(int count) {
@@ -211,11 +207,9 @@ public final class ChildLists {
                 finish(code, names);
             };
             if (scope == null) {
-                client.getChildren(
-                        path,
-                        false,
-                        (code, p, context, names) -> answered.accept(ResultCodes.codeOf(code), names),
-                        null);
+                Requests.on(client)
+                        .getChildren(
+                                path, (code, p, context, names) -> answered.accept(ResultCodes.codeOf(code), names));
             } else {
                 scope.getChildren(client, path, answered);
             }

@@ -49,32 +49,24 @@ public final class Cleanup {
         }
         // Without the sync, a lagging server could still show the znode that an earlier attempt deleted.
         AtomicBoolean isSynced = new AtomicBoolean();
-        client.sync(
-                path, (code, p, context) -> isSynced.set(!ResultCodes.isUnanswered(ResultCodes.codeOf(code))), null);
-        client.getData(
-                path,
-                false,
-                (code, p, context, content, stat) -> {
-                    if (!isSynced.get() || ResultCodes.isUnanswered(ResultCodes.codeOf(code))) {
-                        thread.later(RETRY_NANOS, () -> deleteIfOwned(client, path, isOwnContent));
-                    } else if (stat != null
-                            && stat.getEphemeralOwner() == client.getSessionId()
-                            && isOwnContent.test(content)) {
-                        deleteHeld(client, path, isOwnContent);
-                    }
-                },
-                null);
+        Requests.on(client)
+                .sync(path, (code, p, context) -> isSynced.set(!ResultCodes.isUnanswered(ResultCodes.codeOf(code))));
+        Requests.on(client).getData(path, (code, p, context, content, stat) -> {
+            if (!isSynced.get() || ResultCodes.isUnanswered(ResultCodes.codeOf(code))) {
+                thread.later(RETRY_NANOS, () -> deleteIfOwned(client, path, isOwnContent));
+            } else if (stat != null
+                    && stat.getEphemeralOwner() == client.getSessionId()
+                    && isOwnContent.test(content)) {
+                deleteHeld(client, path, isOwnContent);
+            }
+        });
     }
 
     private void delete(ZooKeeper client, String path, Runnable retry) {
-        client.delete(
-                path,
-                -1,
-                (code, p, context) -> {
-                    if (ResultCodes.isUnanswered(ResultCodes.codeOf(code))) {
-                        thread.later(RETRY_NANOS, retry);
-                    }
-                },
-                null);
+        Requests.on(client).delete(path, -1, (code, p, context) -> {
+            if (ResultCodes.isUnanswered(ResultCodes.codeOf(code))) {
+                thread.later(RETRY_NANOS, retry);
+            }
+        });
     }
 }

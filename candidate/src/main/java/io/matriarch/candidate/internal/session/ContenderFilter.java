@@ -50,20 +50,16 @@ public final class ContenderFilter {
 
     private static void contenders(
             ZooKeeper client, String parent, List<String> names, BiConsumer<Code, List<String>> then) {
-        client.exists(
-                parent,
-                false,
-                (code, path, context, stat) -> {
-                    if (stat == null) {
-                        then.accept(ResultCodes.codeOf(code), List.of());
-                        return;
-                    }
-                    List<String> issued = names.stream()
-                            .filter(name -> SequenceNumber.of(name) < createdChildren(stat))
-                            .toList();
-                    ephemerals(client, parent, issued, then);
-                },
-                null);
+        Requests.on(client).exists(parent, (code, path, context, stat) -> {
+            if (stat == null) {
+                then.accept(ResultCodes.codeOf(code), List.of());
+                return;
+            }
+            List<String> issued = names.stream()
+                    .filter(name -> SequenceNumber.of(name) < createdChildren(stat))
+                    .toList();
+            ephemerals(client, parent, issued, then);
+        });
     }
 
     /** The cversion counts creations and deletions, and overflows before the sequence counter does. */
@@ -82,21 +78,17 @@ public final class ContenderFilter {
         AtomicReference<Code> outcome = new AtomicReference<>(Code.OK);
         AtomicInteger missing = new AtomicInteger(names.size());
         for (String name : names) {
-            client.exists(
-                    parent + "/" + name,
-                    false,
-                    (number, path, context, stat) -> {
-                        Code code = ResultCodes.codeOf(number);
-                        if (code == Code.NOAUTH || (stat != null && stat.getEphemeralOwner() != 0)) {
-                            found.add(name);
-                        } else if (code != Code.OK && code != Code.NONODE) {
-                            outcome.set(code);
-                        }
-                        if (missing.decrementAndGet() == 0) {
-                            then.accept(Objects.requireNonNull(outcome.get()), List.copyOf(found));
-                        }
-                    },
-                    null);
+            Requests.on(client).exists(parent + "/" + name, (number, path, context, stat) -> {
+                Code code = ResultCodes.codeOf(number);
+                if (code == Code.NOAUTH || (stat != null && stat.getEphemeralOwner() != 0)) {
+                    found.add(name);
+                } else if (code != Code.OK && code != Code.NONODE) {
+                    outcome.set(code);
+                }
+                if (missing.decrementAndGet() == 0) {
+                    then.accept(Objects.requireNonNull(outcome.get()), List.copyOf(found));
+                }
+            });
         }
     }
 }

@@ -103,21 +103,14 @@ public final class FormerZnodes implements SessionKeeper.Preparation {
     private static CompletableFuture<Boolean> deleteIfOwned(ZooKeeper client, String path, long sessionId) {
         CompletableFuture<Boolean> isAnswered = new CompletableFuture<>();
         Consumer<Code> finish = code -> isAnswered.complete(!ResultCodes.isUnanswered(code));
-        client.exists(
-                path,
-                false,
-                (code, p, context, stat) -> {
-                    if (stat == null || stat.getEphemeralOwner() != sessionId) {
-                        finish.accept(ResultCodes.codeOf(code));
-                    } else {
-                        client.delete(
-                                path,
-                                stat.getVersion(),
-                                (deleted, q, c) -> finish.accept(ResultCodes.codeOf(deleted)),
-                                null);
-                    }
-                },
-                null);
+        Requests.on(client).exists(path, (code, p, context, stat) -> {
+            if (stat == null || stat.getEphemeralOwner() != sessionId) {
+                finish.accept(ResultCodes.codeOf(code));
+            } else {
+                Requests.on(client)
+                        .delete(path, stat.getVersion(), (deleted, q, c) -> finish.accept(ResultCodes.codeOf(deleted)));
+            }
+        });
         return isAnswered;
     }
 

@@ -267,19 +267,28 @@ public final class SessionKeeper {
         });
     }
 
+    /** As {@link Session#after}, but the task overtakes all ordinary ones once it is due. Only for work that keeps leases alive. */
+    public @Nullable ScheduledFuture<?> urgentlyAfter(long nanos, Runnable task) {
+        return thread.urgentlyAfter(nanos, task);
+    }
+
+    /** As {@link #urgentlyAfter}, without a delay. */
+    public void urgently(Runnable task) {
+        ScheduledFuture<?> unused = thread.urgentlyAfter(0, task);
+    }
+
     /**
      * Checks that the chroot exists, and passes the result to {@code then} on the session's thread. If it does not, a missing path is a
      * configuration error and not an empty election.
      */
     public void lookForRoot(ZooKeeper client, Consumer<Code> then) {
-        client.exists(
-                "/",
-                false,
-                (code, path, context, stat) -> runFor(
-                        client,
-                        () -> // Only a znode that exists has an ACL.
-                        then.accept(code == Code.NOAUTH.intValue() ? Code.OK : ResultCodes.codeOf(code))),
-                null);
+        Requests.on(client)
+                .exists(
+                        "/",
+                        (code, path, context, stat) -> runFor(
+                                client,
+                                () -> // Only a znode that exists has an ACL.
+                                then.accept(code == Code.NOAUTH.intValue() ? Code.OK : ResultCodes.codeOf(code))));
     }
 
     /** One client and its connection events. */
@@ -433,7 +442,7 @@ public final class SessionKeeper {
 
         void close() {
             try {
-                client.join().close();
+                Requests.on(client.join()).close();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             } catch (CompletionException e) {

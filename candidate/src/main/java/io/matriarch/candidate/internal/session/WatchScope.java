@@ -62,15 +62,11 @@ public final class WatchScope implements AutoCloseable {
     }
 
     public void getData(ZooKeeper client, String path, ReadCallback then) {
-        send(
-                client,
-                Watches.Kind.DATA,
-                path,
-                watch -> client.getData(
+        send(client, Watches.Kind.DATA, path, watch -> Requests.on(client)
+                .getData(
                         path,
                         watch,
-                        (code, p, context, content, stat) -> then.accept(answered(watch, code, false), content, stat),
-                        null));
+                        (code, p, context, content, stat) -> then.accept(answered(watch, code, false), content, stat)));
     }
 
     public void exists(ZooKeeper client, String path, Consumer<Code> then) {
@@ -78,36 +74,26 @@ public final class WatchScope implements AutoCloseable {
     }
 
     public void stat(ZooKeeper client, String path, BiConsumer<Code, @Nullable Stat> then) {
-        send(
-                client,
-                Watches.Kind.DATA,
-                path,
-                watch -> client.exists(
-                        path, watch, (code, p, context, stat) -> then.accept(answered(watch, code, true), stat), null));
+        send(client, Watches.Kind.DATA, path, watch -> Requests.on(client)
+                .exists(path, watch, (code, p, context, stat) -> then.accept(answered(watch, code, true), stat)));
     }
 
     /** Only for {@link ChildLists}, which checks the size of the list first. */
     void getChildren(ZooKeeper client, String path, BiConsumer<Code, @Nullable List<String>> then) {
-        send(
-                client,
-                Watches.Kind.CHILDREN,
-                path,
-                watch -> client.getChildren(
-                        path,
-                        watch,
-                        (code, p, context, names) -> then.accept(answered(watch, code, false), names),
-                        null));
+        send(client, Watches.Kind.CHILDREN, path, watch -> Requests.on(client)
+                .getChildren(
+                        path, watch, (code, p, context, names) -> then.accept(answered(watch, code, false), names)));
     }
 
     public void watchTree(ZooKeeper client, String path, Consumer<Code> then) {
         send(client, Watches.Kind.TREE, path, watch -> {
             if (watch != null) {
-                client.addWatch(
-                        path,
-                        watch,
-                        AddWatchMode.PERSISTENT_RECURSIVE,
-                        (code, p, context) -> then.accept(answered(watch, code, false)),
-                        null);
+                Requests.on(client)
+                        .addWatch(
+                                path,
+                                watch,
+                                AddWatchMode.PERSISTENT_RECURSIVE,
+                                (code, p, context) -> then.accept(answered(watch, code, false)));
             }
         });
     }

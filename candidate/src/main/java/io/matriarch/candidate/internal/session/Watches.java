@@ -173,16 +173,11 @@ final class Watches {
     private void remove(Watch watch, WatcherType type) {
         // With local = true the client forgets the watcher even if the connection is lost, and the server forgets it
         // with the connection.
-        watch.client.removeAllWatches(
-                watch.path,
-                type,
-                true,
-                (code, path, context) -> {
-                    if (ResultCodes.codeOf(code) == Code.UNIMPLEMENTED) {
-                        canRemove = false;
-                    }
-                },
-                null);
+        Requests.on(watch.client).removeAllWatches(watch.path, type, true, (code, path, context) -> {
+            if (ResultCodes.codeOf(code) == Code.UNIMPLEMENTED) {
+                canRemove = false;
+            }
+        });
     }
 
     private boolean hasTreeWatch(ZooKeeper client, String path) {

@@ -1,7 +1,10 @@
 package io.matriarch.candidate.internal.znode;
 
+import java.util.List;
 import java.util.Objects;
 import org.apache.zookeeper.KeeperException.Code;
+import org.apache.zookeeper.OpResult;
+import org.jspecify.annotations.Nullable;
 
 /** Classifies and describes the result codes of requests. */
 public final class ResultCodes {
@@ -66,5 +69,15 @@ public final class ResultCodes {
             case CONNECTIONLOSS, OPERATIONTIMEOUT -> "no reply (" + code + ")";
             default -> code.toString();
         };
+    }
+
+    /** The index of the operation that aborted a transaction, or -1. */
+    public static int failedOp(@Nullable List<OpResult> results) {
+        for (int i = 0; results != null && i < results.size(); i++) {
+            if (results.get(i) instanceof OpResult.ErrorResult error && error.getErr() != Code.OK.intValue()) {
+                return i;
+            }
+        }
+        return -1;
     }
 }

@@ -10,6 +10,19 @@ import org.junit.jupiter.api.Test;
 /** Clauses of CLIENT-20, one step at a time: what makes a leadership go on, and what ends it. */
 class CampaignTenureTest extends CampaignSteps {
     @Test
+    void readThatIsOvertakenByItsConfirmation_isConfirmedAgainIfThatIsTooOld() {
+        connected();
+        listed(OWN);
+        confirmed();
+        pass(TIMEOUT);
+
+        assertThat(ownRead())
+                .hasOnlyElementsOfType(CampaignEffect.Confirm.class)
+                .hasSize(1);
+        assertThat(isLeading(confirmed())).isTrue();
+    }
+
+    @Test
     void leader_isConfirmedEveryEighthOfTheTimeout() {
         Lease lease = lead();
         assertThat(timePassed(TIMEOUT / 8)).containsExactly(new CampaignEffect.Confirm(2, OWN_PATH));
