@@ -5,7 +5,7 @@
 owner=$PPID
 kind=will # or will-tls
 executor=
-frames=
+frames= # one word for each session to close
 dying= # the owner's PID while it is known to exist; later, the PID may be reused
 
 # Sets born to the owner's start time, unless it is exiting. Linux only. A live owner may close its end of the pipe,
@@ -42,24 +42,32 @@ take_will() {
     frames=$octets # whole at once: the owner may end at any moment
 }
 
-# As take_will, and replies to the owner whether the will is accepted.
-answer_will() {
+# As take_will, and sets reply to "will" or to the reason why the will is rejected.
+check_will() {
     frames=
     if [ "$kind" = will-tls ] && [ -z "$executor" ]; then
-        echo "TLS needs a second JVM, which cannot load this application's classes: run matriarch witness --context NAME"
+        reply="TLS needs a second JVM, which cannot load this application's classes: run matriarch witness --context NAME"
     elif [ -z "${BASH_VERSION-}$executor" ] && ! command -v nc >/dev/null; then
-        echo "neither bash nor nc is here"
+        reply="neither bash nor nc is installed"
     elif take_will "$@"; then
-        echo will
+        reply=will
     else
-        frames=
-        echo "expected a line of the form: will TIMEOUT SESSION PASSWORD HOST:PORT..."
+        reply="expected a line of the form: will TIMEOUT SESSION PASSWORD HOST:PORT..."
     fi
 }
 
-# A pipe on which bash subshells that contact different servers signal the first reply. Waiting on it needs no extra process,
+# As check_will, and replies to the owner.
+answer_will() {
+    check_will "$@"
+    echo "$reply"
+}
+
+# Opens a pipe on which bash subshells that contact different servers signal the first reply. Waiting on it needs no extra process,
 # which would take CPU time from the next leader.
-[ -z "${BASH_VERSION-}" ] || eval 'exec 4<> <(:)' 2>/dev/null
+open_reply_pipe() {
+    [ -z "${BASH_VERSION-}" ] || eval 'exec 4<> <(:)' 2>/dev/null
+}
+open_reply_pipe
 
 # Waits for 250 ms. Fails as soon as another subshell has received a reply.
 pause() {
@@ -71,19 +79,21 @@ pause() {
     return 0
 } 2>/dev/null
 
-# ask HOST:PORT COMMAND: sends the close request, then runs the command with the connection on descriptor 3. Needs bash.
+# ask HOST:PORT COMMAND: sends each close request, then runs the command with the connection on descriptor 3. Needs bash.
 ask() {
     host=${1%:*}
     host=${host#[}
-    {
-        printf "$frames" >&3
-        "$2"
-    } 3<> "/dev/tcp/${host%]}/${1##*:}"
+    for frame in $frames; do
+        {
+            printf "$frame" >&3
+            "$2"
+        } 3<> "/dev/tcp/${host%]}/${1##*:}" || return 1
+    done
 }
 
 # Every reply starts with a zero byte, which ends the read.
 is_answered() {
-    read -r -t 3 -d '' <&3
+    read -r -t 3 -d '' <&3 && await_end
 }
 
 # The server closes the connection after the session. Disconnecting earlier could cancel the request.
@@ -104,7 +114,9 @@ close_at() {
     else
         host=${1%:*}
         host=${host#[}
-        [ -n "$({ printf "$frames"; sleep 2; } | nc "${host%]}" "${1##*:}" | head -c 1 | tr '\0' x)" ]
+        for frame in $frames; do
+            [ -n "$({ printf "$frame"; sleep 2; } | nc "${host%]}" "${1##*:}" | head -c 1 | tr '\0' x)" ] || return 1
+        done
     fi
 }
 

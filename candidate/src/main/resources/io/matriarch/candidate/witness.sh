@@ -1,20 +1,34 @@
-# Closes the session of the parent process (the owner) when it dies. Standard input is a pipe whose other end the owner holds.
+# Closes the sessions of the parent process (the owner) when it dies. Standard input is a pipe whose other end the owner holds.
 # The kernel closes that end when the owner exits for any reason. An owner that is paused, swapped out or cut off from the network
 # keeps it open. Input lines; others are ignored:
-#   will TIMEOUT SESSION PASSWORD HOST:PORT...   replaces the previous will. Milliseconds; 16 and 32 hexadecimal digits
-#   will-tls ...                                 the same for servers with TLS; needs an executor
-#   executor COMMAND                             a shell command that closes the session with TLS or credentials; gets no reply
-#   void                                         revokes the will
-# The reply is the first word, or an error. The password is sent only over the pipe, because arguments and environments are visible.
+#   executor COMMAND                             a shell command that reads logins, and closes their sessions with TLS or credentials
+#   slot NUMBER                                  selects the slot for the next lines. Each session has one, counted from 0
+#   login TEXT                                   the executor's input for the next will
+#   will TIMEOUT SESSION PASSWORD HOST:PORT...   replaces the slot's will. Milliseconds; 16 and 32 hexadecimal digits
+#   will-tls ...                                 the same for servers with TLS; needs a login
+#   void                                         revokes the slot's will
+# Only a will gets a reply: "will", or an error. Secrets are sent only over the pipe, because arguments and environments are visible.
 trap '' HUP INT QUIT TERM TSTP PIPE
 set -f
+slot=0
+slots=1
+login=
+longest=0 # the longest session timeout, in seconds
+
+# Stores the current will in the current slot.
+store() {
+    [ -n "$frames" ] || login=
+    [ "$kind" = will ] || frames=
+    eval "frames_$slot=\$frames servers_$slot=\${servers-} login_$slot=\$login"
+    [ "${seconds-0}" -le "$longest" ] || longest=$seconds
+}
 
 # Succeeds if the owner has received SIGKILL, from kill -9 or the OOM killer. No thread and no exec can survive that.
 # This is a shortcut: checking every thread of a JVM takes 5 ms.
 is_owner_killed() {
-    while read -r word value; do
-        case $word in
-            ShdPnd:) [ $((0x${value#?????????????} / 256 % 2)) -eq 1 ] && return 0 || return 1 ;;
+    while read -r field mask; do
+        case $field in
+            ShdPnd:) [ $((0x${mask#?????????????} / 256 % 2)) -eq 1 ] && return 0 || return 1 ;;
         esac
     done 2>/dev/null < "/proc/$owner/status"
     return 1
@@ -37,17 +51,125 @@ has_owner_begun_to_end() {
     done
 }
 
+# Sets name, state, parent, group and since (the start time, in 10 ms) from a line of /proc/PID/stat.
+parse_stat() {
+    name=${1%)*}
+    name=${name#*(}
+    set -- ${1##*) }
+    state=$1 parent=$2 group=$3 since=${20}
+}
+
+# Succeeds if the process with this line of /proc/PID/stat was started by the owner or its descendants. The kernel forgets that
+# when it gives an orphan a new parent, but the orphan stays in the owner's process group.
+is_descendant() {
+    parse_stat "$1"
+    [ "$group" = "$owner_group" ] && [ "$state" != Z ] && [ "${1%% *}" != $$ ] || return 1
+    [ "$parent" != "$owner" ] || return 0
+    # The group also contains the rest of the owner's pipeline. A JVM needs more than 200 ms to start a process.
+    [ "$since" -gt $((started + 20)) ] || return 1
+    # A script shares its group with all that it starts, such as other instances of the owner.
+    [ "$owner_group" = "$owner" ] || [ "$name" != "$owner_name" ] || return 1
+    read -r above < "/proc/$parent/stat" || return 0
+    parse_stat "$above"
+    [ "$group" != "$owner_group" ] || [ "${above%% *}" = "$owner" ]
+}
+
+# Succeeds if a process that the owner has started is still running. Linux only.
+has_descendants() {
+    [ -n "$started" ] || return 1
+    set +f
+    set -- /proc/[0-9]*/stat
+    set -f
+    for file; do
+        read -r line < "$file" || continue
+        case $line in
+            *" $owner_group "*) ! is_descendant "$line" || return 0 ;;
+        esac
+    done
+    return 1
+} 2>/dev/null
+
+# The owner's locks also protect the work of its child processes, until the sessions expire. Fails if they have expired.
+await_descendants() {
+    waits=0
+    while has_descendants; do
+        dying=
+        waits=$((waits + 1))
+        [ "$waits" -le $((10 * longest)) ] && sleep 0.1 || return 1
+    done
+    return 0
+}
+
+# Closes the sessions in frames in the background. With bash, the job ends soon after one server has replied for all of them.
+start_batch() {
+    (
+        open_reply_pipe
+        close_in_plaintext &
+        if read -r -t "$longest" line <&4; then
+            echo >&4
+            sleep 0.25
+        else
+            wait
+        fi
+    ) 2>/dev/null &
+    jobs="$jobs $!"
+    frames= size=0 dying=
+}
+
+# Starts a batch for each session, or about 32 batches for many. The sessions of a batch have the same servers.
+start_batches() {
+    servers=any
+    while [ -n "$servers" ]; do
+        servers= frames= size=0 slot=0
+        while [ "$slot" -lt "$slots" ]; do
+            eval "frame=\${frames_$slot-} place=\${servers_$slot-}"
+            if [ -n "$frame" ] && [ "${servers:=$place}" = "$place" ]; then
+                eval "frames_$slot="
+                frames="$frames $frame" size=$((size + 1))
+                [ "$size" -le $((slots / 32)) ] || start_batch
+            fi
+            slot=$((slot + 1))
+        done
+        [ -z "$frames" ] || start_batch
+    done
+}
+
+# Starts one executor for all sessions that have a login.
+start_executor() {
+    logins= slot=0
+    while [ "$slot" -lt "$slots" ]; do
+        eval "login=\${login_$slot-}"
+        logins="$logins${login:+ }$login"
+        slot=$((slot + 1))
+    done
+    [ -n "$logins" ] || return 0
+    printf '%s\n' $logins | eval "$executor" >/dev/null 2>&1 &
+    jobs="$jobs $!"
+}
+
+# Closes all sessions and exits. A connection to an unreachable host takes minutes to fail, and a service manager waits for every
+# process before a restart. A shell that leads its own process group therefore kills the group, at the latest after the timeout.
+carry_out_wills() {
+    trap '' USR1
+    [ "$longest" -gt 0 ] && await_descendants || exit 0
+    jobs= seconds=$longest
+    start_batches
+    start_executor
+    [ -n "$jobs" ] || exit 0
+    ! kill -0 -$$ || { sleep "$longest" && kill -KILL -$$; } &
+    wait $jobs
+    kill -KILL -$$
+    exit 0
+} >/dev/null 2>&1
+
 # Under setpriv --pdeathsig, the kernel signals this shell as soon as its parent thread exits, alone or with the owner.
-# The pipe closes only after the owner's memory has been freed, which takes 10 ms per 100 MB. Input that is still in the pipe
-# is read afterward.
+# The pipe closes only after the owner's memory has been freed, which takes 10 ms per 100 MB.
 end_with_owner() {
     looks=0
-    while [ -n "$frames" ] && [ "$looks" -lt 50 ]; do
+    while [ "$longest" -gt 0 ] && [ "$looks" -lt 50 ]; do
         if is_owner_killed || has_owner_begun_to_end; then
             dying=$owner
-            carry_out_will
-            dying=
-            frames=
+            carry_out_wills
         fi
         looks=$((looks + 1))
     done
@@ -56,13 +178,15 @@ trap end_with_owner USR1
 
 look_at_owner
 started=$born
+[ -z "$started" ] || { parse_stat "$stat" && owner_name=$name owner_group=$group; }
 while read -r word arguments; do
     case $word in
-        will | will-tls) kind=$word && answer_will $arguments ;;
         executor) executor=$arguments ;;
-        void) frames= && echo void ;;
+        slot) slot=$arguments login= && { [ "$slot" -lt "$slots" ] || slots=$((slot + 1)); } ;;
+        login) login=$arguments ;;
+        will | will-tls) kind=$word && check_will $arguments && store && echo "$reply" ;;
+        void) frames= && store ;;
     esac
 done
-[ -n "$frames" ] || exit 0
 look_at_owner
-[ -n "$born" ] && [ "$born" = "$started" ] || carry_out_will
+[ -n "$born" ] && [ "$born" = "$started" ] || carry_out_wills

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Accepts last wills on a Unix socket and executes each when its connection closes. The kernel closes the connection when the owning
- * process dies. The protocol is that of {@code witness.sh}, with an optional first line {@code owner PID START} (see {@link Owner}).
+ * process dies. The protocol is in docs/reference/libraries.md. An optional first line {@code owner PID START} names the {@link Owner}.
  */
 final class WitnessService implements AutoCloseable {
     private static final int MOST_CONNECTIONS = 4096;

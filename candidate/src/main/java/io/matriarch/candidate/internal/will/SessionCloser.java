@@ -5,21 +5,26 @@ import io.matriarch.candidate.internal.client.ClientConfigView;
 import io.matriarch.candidate.internal.client.ClientLogin;
 import io.matriarch.candidate.internal.client.HostAddresses;
 import io.matriarch.candidate.internal.client.TlsHandshake;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.stream.IntStream;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import org.apache.zookeeper.KeeperException;
-import org.apache.zookeeper.Watcher;
+import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.StaticHostProvider;
 import org.apache.zookeeper.client.ZKClientConfig;
@@ -28,14 +33,29 @@ import org.apache.zookeeper.client.ZKClientConfig;
 public final class SessionCloser {
     private static final int TIMEOUT_MILLIS = 3000;
     private static final int PAUSE_MILLIS = 250;
-    private static final int HEAD_START_MILLIS = 500;
+    private static final int TLS_HEAD_START_MILLIS = 500;
+
+    /** A refusal may only mean that another server took the session. But each attempt prolongs a session that cannot be closed. */
+    private static final int MAX_REFUSALS = 2;
 
     private static final int WARM_UP_RUNS = 50;
 
     private static final int CONNECT_BYTES = 45;
-    private static final int REQUEST_BYTES = 8;
+    private static final int HEADER_BYTES = 8;
+    private static final int MIN_REPLY_BYTES = 16;
     private static final int MAX_REPLY_BYTES = 1000;
-    private static final int CLOSE_SESSION = -11;
+    private static final int AUTH_XID = -4;
+    private static final int CLOSE_XID = 1;
+
+    private enum Outcome {
+        /** The server did not respond. */
+        SILENT,
+        /** The session has ended, or this server does not accept its password. */
+        UNKNOWN,
+        /** The server resumed the session, but did not close it. */
+        REFUSED,
+        CLOSED
+    }
 
     private final Executor threads;
     private final ClientLogin access;
@@ -97,61 +117,110 @@ public final class SessionCloser {
     }
 
     /**
-     * Closes the session. Blocks until a server responds or the session timeout has passed. Contacts all servers in parallel, because some
-     * may be down or have no leader.
+     * Closes the session. Blocks until it is closed, the servers have responded, or the session timeout has passed. A server is contacted
+     * when the one before it has failed or has used up its head start, because servers take the session away from each other.
      *
      * @return whether a server responded
      */
     public boolean close(LastWill will) throws InterruptedException {
-        long endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(will.timeoutMillis());
-        CompletableFuture<Boolean> isAnswered = new CompletableFuture<>();
-        List<InetSocketAddress> targets = servers.isEmpty() ? will.servers() : servers;
-        // A login takes several round trips, in which another server would take the session away.
-        long headStartMillis = logsIn(will) ? HEAD_START_MILLIS : 0;
-        List<CompletableFuture<Void>> attempts = IntStream.range(0, targets.size())
-                .mapToObj(i -> CompletableFuture.runAsync(
-                        () -> closeWithRetries(will, targets.get(i), i * headStartMillis, endNanos, isAnswered),
-                        threads))
-                .toList();
-        var unused = CompletableFuture.allOf(attempts.toArray(CompletableFuture<?>[]::new))
-                .thenRun(() -> isAnswered.complete(false));
-        return isAnswered.join();
+        Closing closing = new Closing(will);
+        List<CompletableFuture<Void>> attempts = new ArrayList<>();
+        for (InetSocketAddress server : servers.isEmpty() ? will.servers() : servers) {
+            CountDownLatch tried = new CountDownLatch(1);
+            attempts.add(CompletableFuture.runAsync(() -> closing.retryAt(server, tried), threads));
+            var unused = tried.await(will.isSecure() ? TLS_HEAD_START_MILLIS : PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+            if (closing.closed.isDone()) {
+                return true;
+            }
+        }
+        CompletableFuture<Void> all = CompletableFuture.allOf(attempts.toArray(CompletableFuture<?>[]::new));
+        CompletableFuture.anyOf(all, closing.closed).join();
+        return closing.isAnswered;
     }
 
-    private void closeWithRetries(
-            LastWill will,
-            InetSocketAddress server,
-            long delayMillis,
-            long endNanos,
-            CompletableFuture<Boolean> isAnswered) {
-        try {
-            TimeUnit.MILLISECONDS.sleep(delayMillis);
-            while (!isAnswered.isDone() && System.nanoTime() < endNanos) {
-                if (HostAddresses.of(server).stream().anyMatch(address -> closeAt(will, address))) {
-                    isAnswered.complete(true);
-                    return;
+    /** The attempts of all servers to close one session. */
+    private final class Closing {
+        private final LastWill will;
+        private final long endNanos;
+        private final CompletableFuture<Void> closed = new CompletableFuture<>();
+
+        /** Held during a SASL login, which takes several round trips. */
+        private final Lock login = new ReentrantLock();
+
+        private volatile boolean isAnswered;
+
+        Closing(LastWill will) {
+            this.will = will;
+            endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(will.timeoutMillis());
+        }
+
+        /** Counts down {@code tried} after the first attempt. */
+        void retryAt(InetSocketAddress server, CountDownLatch tried) {
+            try {
+                for (int refusals = 0; !closed.isDone() && System.nanoTime() - endNanos < 0; ) {
+                    Outcome outcome = attempt(server);
+                    tried.countDown();
+                    if (outcome == Outcome.REFUSED ? ++refusals == MAX_REFUSALS : isAnswered) {
+                        return;
+                    }
+                    TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
                 }
-                TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            } finally {
+                tried.countDown();
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        }
+
+        /** Tries each address of the server's name, which may stand for several servers. */
+        private Outcome attempt(InetSocketAddress server) {
+            Outcome result = Outcome.SILENT;
+            for (InetSocketAddress address : HostAddresses.of(server)) {
+                login.lock();
+                login.unlock();
+                Outcome outcome = closeAt(will, address);
+                if (outcome == Outcome.REFUSED && logsIn(will)) {
+                    login.lock();
+                    try {
+                        closeWithClient(will, address);
+                    } finally {
+                        login.unlock();
+                    }
+                    outcome = closeAt(will, address) == Outcome.UNKNOWN ? Outcome.CLOSED : outcome;
+                }
+                if (outcome != Outcome.SILENT) {
+                    isAnswered = true;
+                    result = outcome;
+                }
+                if (outcome == Outcome.CLOSED) {
+                    closed.complete(null);
+                    break;
+                }
+            }
+            return result;
         }
     }
 
-    /** Returns whether the server responded, which means that the session was closed or no longer existed. */
-    private boolean closeAt(LastWill will, InetSocketAddress server) {
-        try {
-            if (logsIn(will)) {
-                return closeAuthenticated(will, server);
+    /** Closes the session without ZooKeeper's client, which takes a few hundred milliseconds to load. */
+    private Outcome closeAt(LastWill will, InetSocketAddress server) {
+        Outcome outcome = Outcome.SILENT;
+        try (Socket socket = connect(will, server)) {
+            DataInputStream in = new DataInputStream(socket.getInputStream());
+            socket.getOutputStream().write(connectRequest(will));
+            // The response starts with the protocol version and the session timeout.
+            if (frame(in).getInt(Integer.BYTES) <= 0) {
+                return Outcome.UNKNOWN;
             }
-            try (Socket socket = connect(will, server)) {
-                socket.getOutputStream().write(frames(will));
-                boolean isAnswered = socket.getInputStream().read() >= 0;
-                awaitEnd(socket);
-                return isAnswered;
+            outcome = Outcome.REFUSED;
+            socket.getOutputStream().write(closeRequests(logsIn(will) ? access.credentials() : List.of()));
+            ByteBuffer reply = frame(in);
+            while (reply.getInt(0) != CLOSE_XID) {
+                reply = frame(in);
             }
+            // A reply starts with the xid, the zxid and the error code.
+            return reply.getInt(Integer.BYTES + Long.BYTES) == 0 ? Outcome.CLOSED : outcome;
         } catch (IOException e) {
-            return false;
+            return outcome;
         }
     }
 
@@ -159,13 +228,14 @@ public final class SessionCloser {
         return access.authenticates() && will.isSecure() == access.isSecure();
     }
 
-    /** The server closes the connection after the session. Disconnecting earlier could cancel the request. */
-    private static void awaitEnd(Socket socket) {
-        try {
-            var unused = socket.getInputStream().readNBytes(MAX_REPLY_BYTES);
-        } catch (IOException e) {
-            // The server has the request.
+    private static ByteBuffer frame(DataInputStream in) throws IOException {
+        int length = in.readInt();
+        if (length < MIN_REPLY_BYTES || length > MAX_REPLY_BYTES) {
+            throw new IOException("a reply of " + length + " bytes is not from a ZooKeeper server");
         }
+        byte[] bytes = new byte[length];
+        in.readFully(bytes);
+        return ByteBuffer.wrap(bytes);
     }
 
     private Socket connect(LastWill will, InetSocketAddress server) throws IOException {
@@ -181,50 +251,31 @@ public final class SessionCloser {
         }
     }
 
-    /** Closes the session with the ZooKeeper client, which supports authentication but takes a few hundred milliseconds longer. */
-    private boolean closeAuthenticated(LastWill will, InetSocketAddress server) throws IOException {
-        CompletableFuture<Boolean> isThere = new CompletableFuture<>();
-        ZooKeeper client = new ZooKeeper(
+    /** Tries to close the session with ZooKeeper's client, which can log in with SASL. The client does not report whether it succeeded. */
+    private void closeWithClient(LastWill will, InetSocketAddress server) {
+        CountDownLatch responded = new CountDownLatch(1);
+        try (ZooKeeper client = new ZooKeeper(
                 server.getHostString() + ":" + server.getPort(),
                 will.timeoutMillis(),
-                event -> {
-                    if (event.getState() != Watcher.Event.KeeperState.Disconnected) {
-                        isThere.complete(event.getState() != Watcher.Event.KeeperState.Expired);
-                    }
-                },
+                event -> responded.countDown(),
                 will.sessionId(),
                 will.password(),
                 false,
                 new StaticHostProvider(List.of(server), name -> new InetAddress[] {server.getAddress()}),
-                ClientConfigView.forClient(access.settings()));
-        try {
+                ClientConfigView.forClient(access.settings()))) {
             access.authenticate(client);
-            if (isThere.get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)) {
-                client.exists("/", false); // fails if the server rejects the credentials
+            if (responded.await(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)) {
+                client.exists("/", false); // waits for the login
             }
-            return true;
-        } catch (KeeperException.NoAuthException e) {
-            return true; // the server accepted the session
-        } catch (KeeperException | ExecutionException | TimeoutException e) {
-            return false;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        } finally {
-            end(client);
-        }
-    }
-
-    private static void end(ZooKeeper client) {
-        try {
-            client.close();
+        } catch (IOException | KeeperException e) {
+            // The caller checks the result.
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private static byte[] frames(LastWill will) {
-        return ByteBuffer.allocate(Integer.BYTES + CONNECT_BYTES + Integer.BYTES + REQUEST_BYTES)
+    private static byte[] connectRequest(LastWill will) {
+        return ByteBuffer.allocate(Integer.BYTES + CONNECT_BYTES)
                 .putInt(CONNECT_BYTES)
                 .putInt(0) // protocol version
                 .putLong(0) // last zxid seen
@@ -233,9 +284,27 @@ public final class SessionCloser {
                 .putInt(will.password().length)
                 .put(will.password())
                 .put((byte) 0) // not read-only
-                .putInt(REQUEST_BYTES)
-                .putInt(1)
-                .putInt(CLOSE_SESSION)
                 .array();
+    }
+
+    /** Returns a request for each of the credentials, followed by closeSession. */
+    private static byte[] closeRequests(List<ClientLogin.AuthInfo> credentials) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        DataOutputStream out = new DataOutputStream(bytes);
+        for (ClientLogin.AuthInfo one : credentials) {
+            byte[] scheme = one.scheme().getBytes(StandardCharsets.UTF_8);
+            out.writeInt(HEADER_BYTES + 3 * Integer.BYTES + scheme.length + one.secret().length);
+            out.writeInt(AUTH_XID);
+            out.writeInt(ZooDefs.OpCode.auth);
+            out.writeInt(0); // type
+            out.writeInt(scheme.length);
+            out.write(scheme);
+            out.writeInt(one.secret().length);
+            out.write(one.secret());
+        }
+        out.writeInt(HEADER_BYTES);
+        out.writeInt(CLOSE_XID);
+        out.writeInt(ZooDefs.OpCode.closeSession);
+        return bytes.toByteArray();
     }
 }

@@ -3,26 +3,34 @@ package io.matriarch.candidate.internal.will;
 import io.matriarch.candidate.LastWill;
 import io.matriarch.candidate.internal.client.ClientConfigView;
 import io.matriarch.candidate.internal.client.ClientLogin;
+import io.matriarch.candidate.internal.client.TlsHandshake;
+import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.apache.zookeeper.client.ZKClientConfig;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Executes a last will that needs TLS or authentication, which a shell cannot provide. The witness shell starts this class in a new JVM
- * after its owner has died. The will, the settings and the credentials arrive on standard input, because arguments are visible to others.
+ * Executes the last wills that need TLS or authentication, which a shell cannot provide. The witness shell starts this class in a new JVM
+ * after its owner has died. Each will arrives with its settings and credentials on standard input, because arguments are visible to others.
  */
 public final class WillExecutor {
     private static final String WILL = "will";
@@ -31,12 +39,11 @@ public final class WillExecutor {
     private static final String CLIENT = "client.";
     private static final String AUTH = "auth.";
 
-    /** Linux limits one argument to 128 KiB. */
-    private static final int MAX_CLASS_PATH = 120_000;
+    /** The limit of concurrent sessions for each destination. A server accepts 60 connections from one host by default. */
+    private static final int MAX_PARALLEL = 16;
 
     private static final Pattern JVM_PROPERTY =
             Pattern.compile("(javax?\\.(security|net)|(com\\.)?sun\\.(security|net)|jdk\\.(tls|net)|zookeeper)\\..*");
-    private static final Pattern VARIABLE = Pattern.compile("KRB5\\w*|LANG|LC_ALL|LC_CTYPE");
 
     /** The settings that affect a connection, after "zookeeper.". ZKClientConfig cannot list its properties. */
     private static final String SETTINGS = """
@@ -47,44 +54,26 @@ public final class WillExecutor {
     ssl.protocol ssl.enabledProtocols ssl.ciphersuites ssl.sslProvider ssl.context.supplier.class
     ssl.hostnameVerification ssl.allowReverseDnsLookup ssl.crl ssl.ocsp""";
 
+    /** The servers and the login that a group of sessions shares. Unreachable servers delay no other group. */
+    private record Destination(List<InetSocketAddress> servers, Properties login) {}
+
     private WillExecutor() {}
 
     /**
-     * Returns the lines that leave {@code will} with a witness shell. The line with this class's command is left out if it is not needed, or
-     * if a new JVM could not load this class, as in a Spring Boot jar. The shell then rejects a will that needs TLS.
+     * Returns the lines that leave {@code will} with a shell that has only this will. The line with this class's command is left out if it
+     * is not needed, or if a new JVM could not load this class. The shell then rejects a will that needs TLS.
      */
     public static String linesFor(LastWill will, ClientLogin login) {
-        String command = will.isSecure() || login.authenticates() ? command() : null;
-        return command == null
-                ? will.line()
-                : "executor printf %s " + encode(will, login) + " | " + command + "\n" + will.line();
+        return inputFor(will, login)
+                        .flatMap(input -> ExecutorCommand.get()
+                                .map(command -> "executor printf %s " + input + " | " + command + "\n"))
+                        .orElse("")
+                + will.line();
     }
 
-    private static @Nullable String command() {
-        Path java = Path.of(System.getProperty("java.home", ""), "bin", "java");
-        String classPath = System.getProperty("java.class.path", "");
-        if (!ClassLoader.getSystemClassLoader().getUnnamedModule().equals(WillExecutor.class.getModule())
-                || classPath.length() > MAX_CLASS_PATH
-                || !Files.isExecutable(java)) {
-            return null;
-        }
-        StringBuilder command = new StringBuilder("(cd " + quoted(System.getProperty("user.dir", "/"))
-                + "; unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS; ");
-        System.getenv().forEach((name, value) -> {
-            if (VARIABLE.matcher(name).matches()) {
-                command.append(name + "=" + quoted(value) + " ");
-            }
-        });
-        command.append(quoted(java.toString()))
-                .append(" -Xmx64m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData")
-                // The application's logging configuration could overwrite its log files.
-                .append(" -Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider")
-                .append(" -cp " + quoted(classPath) + " " + WillExecutor.class.getName() + ")");
-        return command.indexOf("\n") < 0 ? command.toString() : null;
-    }
-
-    private static String quoted(String word) {
-        return "'" + word.replace("'", "'\\''") + "'";
+    /** Returns the line of standard input for {@code will}, without a line feed; empty if a shell alone can close the session. */
+    static Optional<String> inputFor(LastWill will, ClientLogin login) {
+        return will.isSecure() || login.authenticates() ? Optional.of(encode(will, login)) : Optional.empty();
     }
 
     private static String encode(LastWill will, ClientLogin login) {
@@ -136,21 +125,40 @@ public final class WillExecutor {
         return new ClientLogin(settings, credentials);
     }
 
-    /** Closes the session on standard input. Exits at the latest when the session would have expired. */
+    /** Closes the sessions on standard input. Exits at the latest when they would have expired. */
     public static void main(String[] arguments) throws IOException, InterruptedException {
-        Properties input = new Properties();
-        input.load(Base64.getDecoder().wrap(System.in));
-        ClientLogin login = restoreLogin(input);
-        LastWill will = withTls(LastWill.parse(input.getProperty(WILL, "")), login.isSecure());
+        Map<Destination, List<LastWill>> groups = new HashMap<>();
+        int timeoutMillis = 0;
+        BufferedReader lines = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.US_ASCII));
+        for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+            Properties input = new Properties();
+            input.load(new ByteArrayInputStream(Base64.getDecoder().decode(line)));
+            LastWill will = LastWill.parse(String.valueOf(input.remove(WILL)));
+            groups.computeIfAbsent(new Destination(will.servers(), input), key -> new ArrayList<>())
+                    .add(will);
+            timeoutMillis = Math.max(timeoutMillis, will.timeoutMillis());
+        }
         ExecutorService threads = Executors.newCachedThreadPool();
-        var unused = threads.submit(() -> {
-            try {
-                return new SessionCloser(threads, login, List.of()).close(will);
-            } finally {
-                threads.shutdown();
-            }
+        List<Callable<Void>> tasks = new ArrayList<>();
+        groups.forEach((destination, wills) -> {
+            ClientLogin login = restoreLogin(destination.login());
+            tasks.add(() -> {
+                closeAll(wills, login, threads);
+                return null;
+            });
         });
-        // Waits for all attempts, because the last server to resume the session is the one that closes it.
-        System.exit(threads.awaitTermination(will.timeoutMillis(), TimeUnit.MILLISECONDS) ? 0 : 1);
+        var unused = threads.invokeAll(tasks, timeoutMillis, TimeUnit.MILLISECONDS);
+        System.exit(0);
+    }
+
+    private static void closeAll(List<LastWill> wills, ClientLogin login, Executor threads)
+            throws IOException, InterruptedException {
+        if (login.isSecure()) {
+            TlsHandshake.check(login.settings()); // loads the stores once for all connections
+        }
+        SessionCloser closer = new SessionCloser(threads, login, List.of());
+        List<Callable<Boolean>> tasks = new ArrayList<>();
+        wills.forEach(will -> tasks.add(() -> closer.close(withTls(will, login.isSecure()))));
+        var unused = Executors.newFixedThreadPool(MAX_PARALLEL).invokeAll(tasks);
     }
 }

@@ -8,7 +8,6 @@ import io.matriarch.candidate.internal.session.SessionListener;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -19,9 +18,9 @@ import org.apache.zookeeper.ZooKeeper;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Leaves a last will with a {@link Witness} for each new ZooKeeper session, and again when the session's password changes. Retries until
- * the preferred witness holds the will, because the host's service may start late or restart. Without a witness, the session of a dead
- * process expires after its timeout.
+ * Leaves a last will with a {@link Witness} after each connection, because the session, its password or the servers' addresses may have
+ * changed. Retries until the preferred witness holds the will, because the host's service may start late or restart. Without a witness,
+ * the session of a dead process expires after its timeout.
  */
 public final class WillKeeper implements SessionListener {
     private static final long FIRST_RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -58,6 +57,7 @@ public final class WillKeeper implements SessionListener {
     private final Session session;
     private final Function<ZooKeeper, List<Source>> sources;
     private final Function<ZooKeeper, LastWill> wills;
+    private final Consumer<String> warn;
     private final WillStatus status;
     private final WitnessCalls calls;
 
@@ -70,9 +70,6 @@ public final class WillKeeper implements SessionListener {
     /** The session that connected last. Confined to the session's thread. */
     private long sessionId;
 
-    /** The password from the last handshake. Confined to the session's thread. */
-    private byte[] password = {};
-
     // The remaining fields are confined to the work executor.
     private @Nullable Holder holder;
     private String lastProblem = "";
@@ -81,13 +78,20 @@ public final class WillKeeper implements SessionListener {
     /** Counts scheduled retries, so that only the latest one runs. */
     private long retries;
 
-    /** @param sources returns the sources that are currently available, in order of preference */
+    /**
+     * Creates a keeper that has to be added as a listener of the session.
+     *
+     * @param sources returns the sources that are currently available, in order of preference
+     * @param warn receives the reason why there is no last will, whenever it changes
+     */
     WillKeeper(
             Session session,
             Function<ZooKeeper, List<Source>> sources,
             Function<ZooKeeper, LastWill> wills,
-            Consumer<Boolean> listener) {
+            Consumer<Boolean> listener,
+            Consumer<String> warn) {
         this.session = session;
+        this.warn = warn;
         this.sources = sources;
         this.wills = wills;
         this.status = new WillStatus(listener, session.userThreads(), session.requestedTimeoutMillis());
@@ -101,17 +105,10 @@ public final class WillKeeper implements SessionListener {
 
     @Override
     public void connected(long id, int timeoutMillis) {
-        ZooKeeper current = session.keeper().client();
-        byte[] issued = current.getSessionPasswd();
         if (id != sessionId) {
             sessionId = id;
-            changeClient(current);
-        } else if (Arrays.equals(issued, password)) {
-            return;
+            changeClient(session.keeper().client());
         }
-        // A server with another secret issues another password. The holder replaces its will, and its connection stays
-        // open.
-        password = issued.clone();
         work.execute(this::leaveWill);
     }
 
@@ -215,7 +212,7 @@ public final class WillKeeper implements SessionListener {
         String problem = String.join("; ", problems.stream().distinct().toList());
         if (owner == client && !problem.isEmpty() && !problem.equals(lastProblem)) {
             lastProblem = problem;
-            session.warn("no last will is left, so the session may outlive this process by its timeout: " + problem);
+            warn.accept("no last will is left, so the session may outlive this process by its timeout: " + problem);
         }
     }
 

@@ -8,27 +8,21 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
-import java.util.concurrent.BlockingQueue;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutionException;
 
 /**
- * A connection to a witness over a pipe or socket. The witness replies to each line, and sees the connection close when this process dies.
+ * A connection to a witness over a pipe or socket. The witness replies to each will in order, and sees the connection close when this
+ * process dies. Thread-safe. The caller limits the time of a call by interrupting it.
  */
 final class WitnessLink implements Witness {
-    private static final long TIMEOUT_SECONDS = 5;
-
-    /** Queued after the last reply. */
-    private static final String END = "";
-
     private final Line line;
     private final Closeable end;
-    private final Function<LastWill, String> format;
-    private final BlockingQueue<String> replies = new LinkedBlockingQueue<>();
+    private final Queue<CompletableFuture<String>> pending = new ConcurrentLinkedQueue<>();
     private final CompletableFuture<Void> gone = new CompletableFuture<>();
+    private volatile boolean hasReplied;
 
     /** Writes to the witness. */
     @FunctionalInterface
@@ -36,9 +30,8 @@ final class WitnessLink implements Witness {
         void send(byte[] text) throws IOException;
     }
 
-    /** Creates a link. {@code end} disconnects from the witness without making it close the session. */
-    WitnessLink(Line line, Closeable end, Function<LastWill, String> format) {
-        this.format = format;
+    /** Creates a link. {@code end} disconnects from the witness without making it close a session. */
+    WitnessLink(Line line, Closeable end) {
         this.line = line;
         this.end = end;
     }
@@ -47,35 +40,55 @@ final class WitnessLink implements Witness {
     void listen(InputStream in) {
         try (BufferedReader reader = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8))) {
             for (String reply = reader.readLine(); reply != null; reply = reader.readLine()) {
-                replies.add(reply);
+                hasReplied = true;
+                CompletableFuture<String> request = pending.poll();
+                if (request != null) {
+                    request.complete(reply);
+                }
             }
         } catch (IOException e) {
             // Treated like the end of the stream.
         }
-        replies.add(END);
         gone.complete(null);
+        pending.forEach(request -> request.completeExceptionally(new IOException()));
+    }
+
+    boolean hasReplied() {
+        return hasReplied;
     }
 
     @Override
     public void take(LastWill will) throws IOException {
-        String reply = request(format.apply(will));
-        if (!reply.equals("will")) {
-            throw new IOException(reply.equals(END) ? "the witness has exited" : "the witness replied: " + reply);
-        }
+        leave(will.line());
     }
 
-    private String request(String text) throws IOException {
-        line.send(text.getBytes(StandardCharsets.UTF_8));
+    /** Sends lines of which the last is a will, and waits until the witness has accepted it. */
+    void leave(String lines) throws IOException {
+        CompletableFuture<String> request = new CompletableFuture<>();
+        String reply;
         try {
-            @Nullable String reply = replies.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-            if (reply == null) {
-                throw new IOException("the witness did not reply within " + TIMEOUT_SECONDS + " s");
+            synchronized (this) {
+                pending.add(request);
+                send(lines);
             }
-            return reply;
+            reply = request.get();
+        } catch (IOException | ExecutionException e) {
+            throw new IOException("the witness has exited", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
         }
+        if (!reply.equals("will")) {
+            throw new IOException("the witness replied: " + reply);
+        }
+    }
+
+    /** Sends lines that get no reply. */
+    synchronized void send(String lines) throws IOException {
+        if (gone.isDone()) {
+            throw new IOException("the witness has exited");
+        }
+        line.send(lines.getBytes(StandardCharsets.UTF_8));
     }
 
     @Override

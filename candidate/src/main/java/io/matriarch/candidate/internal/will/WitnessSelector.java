@@ -9,6 +9,8 @@ import io.matriarch.candidate.internal.session.Session;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -22,15 +24,18 @@ public final class WitnessSelector {
             ", so the kernel kills its own witness too. Run 'matriarch witness' as a sidecar,"
                     + " or use an init process that outlives this process by a second (see docs/guide/last-will.md).";
 
+    private static final int MAX_REPORTED = 100;
+    private static final Set<String> REPORTED = ConcurrentHashMap.newKeySet();
+
     private @Nullable Supplier<? extends Witness> supplier;
-    private boolean isOwnWanted;
+    private boolean isOwnAllowed = true;
     private Consumer<Boolean> listener = hasWill -> {};
 
     /** Returns the same choice without the listener, which follows one session. */
     public WitnessSelector copy() {
         WitnessSelector copy = new WitnessSelector();
         copy.supplier = supplier;
-        copy.isOwnWanted = isOwnWanted;
+        copy.isOwnAllowed = isOwnAllowed;
         return copy;
     }
 
@@ -40,7 +45,7 @@ public final class WitnessSelector {
 
     /** Sets whether the process's own witness is used if the host has no witness service. */
     public void allowOwn(boolean value) {
-        isOwnWanted = value;
+        isOwnAllowed = value;
     }
 
     /** Sets the listener that is notified when the session gains or loses its last will. */
@@ -50,8 +55,16 @@ public final class WitnessSelector {
 
     /** Creates the keeper of the last wills for {@code session}. */
     public WillKeeper keeper(Session session, ClientSettings settings, Function<ZooKeeper, LastWill> wills) {
+        Consumer<String> warn = supplier != null ? session::warn : text -> warnOnce(session, text);
         return new WillKeeper(
-                session, owner -> sources(session.userThreads(), () -> settings.loginOf(owner)), wills, listener);
+                session, owner -> sources(session.userThreads(), () -> settings.loginOf(owner)), wills, listener, warn);
+    }
+
+    /** The default witnesses fail in the same way for every session of the process. */
+    private static void warnOnce(Session session, String text) {
+        if (REPORTED.size() < MAX_REPORTED && REPORTED.add(text)) {
+            session.warn(text);
+        }
     }
 
     /** Returns the sources that are currently available, in order of preference. */
@@ -68,11 +81,11 @@ public final class WitnessSelector {
         if (socket != null) {
             sources.add(new WillKeeper.Source("service", () -> WitnessSocket.connect(Path.of(socket), threads), null));
         }
-        if (isOwnWanted) {
+        if (isOwnAllowed) {
             String risk = ContainerLifetime.whyItEndsWithThisProcess()
                     .map(reason -> reason + CONTAINER_ADVICE)
                     .orElse(null);
-            sources.add(new WillKeeper.Source("shell", () -> WitnessShell.start(threads, login), risk));
+            sources.add(new WillKeeper.Source("shell", () -> OwnWitness.reserve(login), risk));
         }
         return sources;
     }

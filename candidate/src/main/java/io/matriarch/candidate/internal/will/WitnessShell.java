@@ -1,7 +1,6 @@
 package io.matriarch.candidate.internal.will;
 
 import io.matriarch.candidate.Witness;
-import io.matriarch.candidate.internal.client.ClientLogin;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,13 +13,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executor;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Starts a witness for this process: a shell that runs {@code last-will.sh} and waits on a pipe. It starts within milliseconds and uses 4
- * MB, a tenth of a JVM. For TLS and authentication, it starts a {@link WillExecutor} after the death.
+ * Starts the shell of {@link OwnWitness}, which runs {@code witness.sh} and waits on a pipe. It starts within milliseconds and uses
+ * 4 MB, a tenth of a JVM. For TLS and authentication, it starts a {@link WillExecutor} after the death.
  */
 final class WitnessShell {
     /** Bash can open TCP connections itself. Other shells need nc. */
@@ -40,35 +37,45 @@ final class WitnessShell {
 
     private WitnessShell() {}
 
-    /** Starts the shell. One of {@code threads} stays blocked for as long as it runs. */
-    static Witness start(Executor threads, Supplier<ClientLogin> login) throws IOException {
+    /** Starts the shell. A daemon thread stays blocked for as long as it runs. */
+    static WitnessLink start() throws IOException {
+        if (!Files.isExecutable(SHELL)) {
+            throw new IOException("a witness needs /bin/sh, which this system lacks (see docs/guide/last-will.md)");
+        }
         ProcessBuilder builder =
                 new ProcessBuilder(command()).directory(new File("/")).redirectError(ProcessBuilder.Redirect.DISCARD);
         // The environment may contain secrets, and bash would execute BASH_ENV.
         builder.environment().keySet().retainAll(Set.of("PATH"));
         CompletableFuture<WitnessLink> started = new CompletableFuture<>();
-        threads.execute(() -> {
-            // The kernel signals the shell when its parent thread exits, so it is started on the thread that stays.
-            try {
-                Process process = builder.start();
-                OutputStream input = process.getOutputStream();
-                WitnessLink link = new WitnessLink(
-                        text -> {
-                            input.write(text);
-                            input.flush();
-                        },
-                        process::destroyForcibly,
-                        will -> WillExecutor.linesFor(will, login.get()));
-                started.complete(link);
-                link.listen(process.getInputStream());
-            } catch (IOException | RuntimeException | OutOfMemoryError e) {
-                started.completeExceptionally(e);
-            }
-        });
+        // The kernel signals the shell when its parent thread exits, so it is started on the thread that stays.
+        Thread parent = new Thread(() -> run(builder, started), "last will witness");
+        parent.setDaemon(true);
+        parent.start();
         try {
             return started.join();
         } catch (CompletionException e) {
             throw new IOException("cannot start a shell: " + e.getCause(), e);
+        }
+    }
+
+    private static void run(ProcessBuilder builder, CompletableFuture<WitnessLink> started) {
+        try {
+            Process process = builder.start();
+            OutputStream input = process.getOutputStream();
+            WitnessLink link = new WitnessLink(
+                    text -> {
+                        input.write(text);
+                        input.flush();
+                    },
+                    // Process.destroyForcibly would also close the pipe, and wait for a write that is blocked.
+                    process.toHandle()::destroyForcibly);
+            link.send(ExecutorCommand.get()
+                    .map(command -> "executor " + command + "\n")
+                    .orElse(""));
+            started.complete(link);
+            link.listen(process.getInputStream());
+        } catch (IOException | RuntimeException | OutOfMemoryError e) {
+            started.completeExceptionally(e);
         }
     }
 

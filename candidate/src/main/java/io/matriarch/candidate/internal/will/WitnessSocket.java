@@ -1,6 +1,5 @@
 package io.matriarch.candidate.internal.will;
 
-import io.matriarch.candidate.LastWill;
 import io.matriarch.candidate.Witness;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
@@ -60,7 +59,7 @@ final class WitnessSocket {
             channel.close();
             throw new IOException("the witness at " + socket + " cannot be reached: " + e.getMessage(), e);
         }
-        WitnessLink link = new WitnessLink(text -> send(channel, text), () -> revokeAndClose(channel), LastWill::line);
+        WitnessLink link = new WitnessLink(text -> send(channel, text), () -> revokeAndClose(channel));
         threads.execute(() -> link.listen(Channels.newInputStream(channel)));
         return link;
     }

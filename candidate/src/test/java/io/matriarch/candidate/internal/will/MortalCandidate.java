@@ -12,7 +12,6 @@ public final class MortalCandidate {
     public static ElectionSession session(String[] args) {
         return ElectionSession.builder(args[0])
                 .sessionTimeout(Duration.ofMillis(Long.parseLong(args[2])))
-                .ownWitness()
                 .onLastWillChange(isLeft -> System.out.println(isLeft ? "will" : "no will"))
                 .start();
     }

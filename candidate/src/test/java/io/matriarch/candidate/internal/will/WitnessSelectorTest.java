@@ -19,11 +19,8 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -38,8 +35,6 @@ import org.junit.jupiter.api.parallel.Isolated;
 class WitnessSelectorTest {
     private final List<String> warnings = new CopyOnWriteArrayList<>();
     private final List<Boolean> reports = new CopyOnWriteArrayList<>();
-    private final Set<ProcessHandle> otherChildren =
-            ProcessHandle.current().children().collect(Collectors.toSet());
     private final String previous = System.getProperty(WitnessSocket.PROPERTY);
 
     private ApacheServer server;
@@ -82,34 +77,51 @@ class WitnessSelectorTest {
         return lines;
     }
 
-    private Set<ProcessHandle> shells() {
-        Set<ProcessHandle> children =
-                new HashSet<>(ProcessHandle.current().children().toList());
-        children.removeAll(otherChildren);
-        return children;
+    private static List<ProcessHandle> shells() {
+        return ProcessHandle.current()
+                .children()
+                .filter(child -> child.info().commandLine().orElse("").contains("owner=$PPID"))
+                .toList();
     }
 
     @Test
     void none_disablesTheOwnWitnessToo() throws Exception {
         System.setProperty(WitnessSocket.PROPERTY, "none");
         WitnessSelector choice = new WitnessSelector();
-        choice.allowOwn(true);
         assertThat(choice.sources(Runnable::run, ClientLogin::plain)).isEmpty();
     }
 
     @Test
     void staleSocket_isReported() throws Exception {
         listen().close();
-        try (ElectionSession session = builder().start()) {
+        try (ElectionSession session = builder().ownWitness(false).start()) {
             await().untilAsserted(() -> assertThat(warnings).anyMatch(text -> text.contains(socket.toString())));
             assertThat(session.hasLastWill()).isFalse();
         }
     }
 
     @Test
+    void problemOfManySessions_isReportedOnce() throws Exception {
+        ElectionSession.Builder builder = builder().ownWitness(false);
+        try (ServerSocketChannel service = listen();
+                ElectionSession first = builder.start();
+                ElectionSession second = builder.start()) {
+            // A session retries only after it has dealt with the rejection before.
+            for (int i = 0; i < 4; i++) {
+                try (SocketChannel client = service.accept()) {
+                    respond(client, "too many wills at " + socket);
+                }
+            }
+            await().until(() -> !warnings.isEmpty());
+            assertThat(warnings).singleElement().asString().contains("too many wills");
+            assertThat(List.of(first, second)).noneMatch(ElectionSession::hasLastWill);
+        }
+    }
+
+    @Test
     void staleSocket_fallsBackToTheOwnWitness_untilTheServiceReturns() throws Exception {
         listen().close();
-        try (ElectionSession session = builder().ownWitness().start()) {
+        try (ElectionSession session = builder().start()) {
             await().until(session::hasLastWill);
             assertThat(shells()).hasSize(1);
             try (ServerSocketChannel service = listen();
@@ -124,7 +136,7 @@ class WitnessSelectorTest {
     @Test
     void serviceThatRejectsTheWill_fallsBackToTheOwnWitness() throws Exception {
         try (ServerSocketChannel service = listen();
-                ElectionSession session = builder().ownWitness().start();
+                ElectionSession session = builder().start();
                 SocketChannel client = service.accept()) {
             respond(client, "too many wills");
             await().until(session::hasLastWill);
@@ -148,7 +160,7 @@ class WitnessSelectorTest {
     @Test
     void closedSessions_leaveNoShellBehind() throws Exception {
         for (int i = 0; i < 10; i++) {
-            try (ElectionSession session = builder().ownWitness().start()) {
+            try (ElectionSession session = builder().start()) {
                 if (i % 2 == 0) {
                     await().until(session::hasLastWill);
                 }
