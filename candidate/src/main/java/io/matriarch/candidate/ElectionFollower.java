@@ -69,8 +69,10 @@ public final class ElectionFollower implements AutoCloseable {
         /** Starts following. The servers need not be reachable yet. */
         public ElectionFollower start() {
             ElectionSession shared = session;
-            ElectionSession used =
-                    shared == null ? ElectionSession.builder(connectString).start() : shared;
+            // A follower holds nothing that a witness could release.
+            ElectionSession used = shared == null
+                    ? ElectionSession.builder(connectString).ownWitness(false).start()
+                    : shared;
             return new ElectionFollower(
                     LeaderTracker.start(used.delegate(), path, listener), shared == null ? used : null);
         }

@@ -147,6 +147,7 @@ final class Demo implements AutoCloseable {
     private Candidacy startCandidate(String name, long server) {
         return Candidacy.builder(ensemble.connectString(), ELECTION_PATH)
                 .shutdownHook(false)
+                .ownWitness(false) // the servers end with this process
                 .hosts(() -> OrderedHostProvider.from(ensemble, server))
                 .sessionTimeout(Duration.ofMillis(SESSION_TIMEOUT_MILLIS))
                 .content("candidate " + name)
