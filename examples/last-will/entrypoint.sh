@@ -1,5 +1,5 @@
 #!/bin/sh
-# A container entry point that outlives the JVM, so that the shell of ownWitness() can close the session.
+# A container entry point that outlives the JVM, so that the library's witness can close its sessions.
 # With TLS or required authentication, wait for 5 seconds instead of 1.
 java -jar app.jar & child=$!
 trap 'kill $child' TERM INT

@@ -2,7 +2,6 @@ package com.example.billing;
 
 import io.matriarch.candidate.ElectionSession;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.client.ZKClientConfig;
 
@@ -12,10 +11,7 @@ final class Sessions {
 
     static ElectionSession open(String servers) {
         // snippet: session
-        ElectionSession session = ElectionSession.builder(servers) // "zk1:2181,zk2:2181,zk3:2181"
-                .sessionTimeout(Duration.ofSeconds(10))
-                .ownWitness() // closes the session at once if this process dies
-                .start();
+        ElectionSession session = ElectionSession.builder(servers).start(); // "zk1:2181,zk2:2181,zk3:2181"
         // end snippet
         return session;
     }
