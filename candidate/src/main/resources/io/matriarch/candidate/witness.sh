@@ -13,6 +13,7 @@ set -f
 slot=0
 slots=1
 login=
+command= # starts the executor
 longest=0 # the longest session timeout, in seconds
 
 # Stores the current will in the current slot.
@@ -143,7 +144,7 @@ start_executor() {
         slot=$((slot + 1))
     done
     [ -n "$logins" ] || return 0
-    printf '%s\n' $logins | eval "$executor" >/dev/null 2>&1 &
+    printf '%s\n' $logins | eval "$command" >/dev/null 2>&1 &
     jobs="$jobs $!"
 }
 
@@ -181,10 +182,10 @@ started=$born
 [ -z "$started" ] || { parse_stat "$stat" && owner_name=$name owner_group=$group; }
 while read -r word arguments; do
     case $word in
-        executor) executor=$arguments ;;
+        executor) command=$arguments ;;
         slot) slot=$arguments login= && { [ "$slot" -lt "$slots" ] || slots=$((slot + 1)); } ;;
         login) login=$arguments ;;
-        will | will-tls) kind=$word && check_will $arguments && store && echo "$reply" ;;
+        will | will-tls) kind=$word executor=${login:+$command} && check_will $arguments && store && echo "$reply" ;;
         void) frames= && store ;;
     esac
 done

@@ -97,6 +97,7 @@ class LastWillTest {
     private Process leader() throws IOException {
         Process leader = candidate(List.of());
         assertLeads(leader.inputReader());
+        witnesses.put(leader, witnessOf(leader, -1));
         return leader;
     }
 
@@ -160,6 +161,7 @@ class LastWillTest {
         BufferedReader output = leader.inputReader();
         assertThat(output.readLine()).isEqualTo("no will");
         assertThat(output.readLine()).isEqualTo("will");
+        witnesses.put(leader, witnessOf(leader, witness.pid()));
         assertThat(observer.getChildren(RACE, false)).hasSize(1);
         String place = place();
         leader.destroyForcibly();
@@ -263,6 +265,7 @@ class LastWillTest {
                 candidate(List.of("-agentlib:jdwp=transport=dt_socket,server=y,suspend=n,address=127.0.0.1:0"));
         String listening = leader.inputReader().readLine(); // Listening for transport dt_socket at address: 12345
         assertLeads(leader.inputReader());
+        witnesses.put(leader, witnessOf(leader, -1));
         AttachingConnector debugger = Bootstrap.virtualMachineManager().attachingConnectors().stream()
                 .filter(connector -> connector.transport().name().equals("dt_socket"))
                 .findFirst()
