@@ -20,9 +20,15 @@ import java.util.Optional;
  */
 public final class DistributedLock {
     private final QueuedLock lock;
+    private final boolean isShared;
 
     DistributedLock(QueuedLock lock) {
+        this(lock, false);
+    }
+
+    DistributedLock(QueuedLock lock, boolean isShared) {
         this.lock = lock;
+        this.isShared = isShared;
     }
 
     /**
@@ -42,6 +48,6 @@ public final class DistributedLock {
      *     session is closed
      */
     public Optional<HeldLock> tryAcquire(Duration timeout) throws InterruptedException {
-        return lock.tryAcquire(timeout).map(HeldLock::new);
+        return lock.tryAcquire(timeout).map(grant -> new HeldLock(grant, isShared));
     }
 }

@@ -2,7 +2,7 @@ package io.matriarch.candidate;
 
 import org.jspecify.annotations.Nullable;
 
-/** A transaction was not committed, because its leadership has ended or a later leader has begun. Do not retry it under that leadership. */
+/** A transaction was not committed, because its lease has ended or a later holder has begun. Do not retry it under that lease. */
 public final class FencedException extends IllegalStateException {
     private static final long serialVersionUID = 1;
 

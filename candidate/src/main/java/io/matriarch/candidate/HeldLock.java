@@ -1,15 +1,31 @@
 package io.matriarch.candidate;
 
 import io.matriarch.candidate.internal.lock.LockGrant;
+import io.matriarch.candidate.internal.sql.LeaseCheck;
 import java.util.concurrent.CompletableFuture;
 import org.apache.zookeeper.Op;
 
-/** An acquired lock. It is held until it is closed or its lease expires. Thread-safe. */
+/** An acquired lock. It is held until it is closed or its lease expires. {@link SqlFence} protects its transactions. Thread-safe. */
 public final class HeldLock implements AutoCloseable {
     private final LockGrant grant;
+    private final boolean isShared;
 
-    HeldLock(LockGrant grant) {
+    /** @param isShared whether other holders are admitted at the same time */
+    HeldLock(LockGrant grant, boolean isShared) {
         this.grant = grant;
+        this.isShared = isShared;
+    }
+
+    /** Returns the lease for a {@link SqlFence}, whose takeover would end the transactions of other holders. */
+    Leadership exclusiveLeadership() {
+        Leadership leadership = grant.leadership();
+        if (isShared) {
+            throw new IllegalArgumentException("Cannot fence a transaction with " + leadership.path()
+                    + ": a read lock or a semaphore has several holders. Use a lock or a write lock.");
+        } else if (!isHeld()) {
+            throw LeaseCheck.ended(leadership, null);
+        }
+        return leadership;
     }
 
     /** Returns whether the lock is still held. Once false, it stays false. */

@@ -16,7 +16,7 @@ public final class ReadWriteLock {
     private final DistributedLock writeLock;
 
     ReadWriteLock(Session session, String path, LockLayout layout) {
-        readLock = new DistributedLock(new QueuedLock(session, path, layout.read(), true));
+        readLock = new DistributedLock(new QueuedLock(session, path, layout.read(), true), true);
         writeLock = new DistributedLock(new QueuedLock(session, path, layout.write(), false));
     }
 

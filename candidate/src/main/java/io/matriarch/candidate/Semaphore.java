@@ -22,6 +22,6 @@ public final class Semaphore {
      * @throws IllegalStateException if the servers refuse, or the session is closed, with the reason
      */
     public Optional<HeldLock> tryAcquire(Duration timeout) throws InterruptedException {
-        return permits.tryAcquire(timeout).map(HeldLock::new);
+        return permits.tryAcquire(timeout).map(grant -> new HeldLock(grant, true));
     }
 }

@@ -1,7 +1,10 @@
 package io.matriarch.candidate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.zaxxer.hikari.HikariDataSource;
@@ -9,6 +12,7 @@ import io.matriarch.harness.database.DatabaseKind;
 import io.matriarch.harness.database.DatabaseServer;
 import io.matriarch.harness.proxy.TcpProxy;
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLTransientException;
@@ -21,9 +25,11 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.zookeeper.Op;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -33,6 +39,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The tests that {@link SqlFence} passes on each database, with a connection pool and a user without privileges. */
 @Timeout(120)
@@ -47,9 +55,9 @@ abstract class SqlFenceFixture extends TwoSessions {
     private SqlFence fence;
 
     /** A leader that does not know that it has been replaced, as after a pause of its clock. */
-    record Oblivious(String path, long fencingToken) implements Leadership {
+    record Oblivious(String chroot, String path, long fencingToken) implements Leadership {
         Oblivious(long fencingToken) {
-            this("/outbox/candidate", fencingToken);
+            this("", "/outbox/candidate", fencingToken);
         }
 
         @Override
@@ -100,7 +108,6 @@ abstract class SqlFenceFixture extends TwoSessions {
         name = database.createDatabase();
         pool = pool(database.url(name));
         fence = new SqlFence(pool);
-        fence.createTable();
         execute("CREATE TABLE account (id int PRIMARY KEY, owner bigint)");
         execute("INSERT INTO account VALUES (1, 0), (2, 0), (3, 0), (4, 0)");
     }
@@ -123,6 +130,13 @@ abstract class SqlFenceFixture extends TwoSessions {
 
     private void execute(String sql) throws SQLException {
         try (Connection connection = pool.getConnection();
+                Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+        }
+    }
+
+    private void administer(String sql) throws SQLException {
+        try (Connection connection = DriverManager.getConnection(database.url(name, "root", database.port()));
                 Statement statement = connection.createStatement()) {
             statement.execute(sql);
         }
@@ -152,16 +166,24 @@ abstract class SqlFenceFixture extends TwoSessions {
         return result;
     }
 
+    private interface Transaction {
+        boolean call(SqlFence.Query<Boolean, InterruptedException> work) throws Exception;
+    }
+
     /** A transaction that has changed an account, and waits before its commit. */
     private final class Paused {
         private final CountDownLatch resumed = new CountDownLatch(1);
         private final Future<Boolean> outcome;
 
         Paused(SqlFence through, Leadership leadership, int account) throws InterruptedException {
+            this(work -> through.call(leadership, work), account, leadership.fencingToken());
+        }
+
+        Paused(Transaction transaction, int account, long owner) throws InterruptedException {
             CountDownLatch written = new CountDownLatch(1);
             resources.push(resumed::countDown);
-            outcome = inThread(() -> through.call(leadership, connection -> {
-                assign(connection, account, leadership.fencingToken());
+            outcome = inThread(() -> transaction.call(connection -> {
+                assign(connection, account, owner);
                 written.countDown();
                 resumed.await();
                 return true;
@@ -175,28 +197,156 @@ abstract class SqlFenceFixture extends TwoSessions {
         }
     }
 
+    /** {@code -Dfence.seed} and {@code -Dfence.rounds} select a longer run. */
+    @ParameterizedTest
+    @EnumSource
+    void generatedTransactions_observeTheSameWithAndWithoutTheFence(FenceComparison.Pool settings) throws Exception {
+        fence.createTable();
+        String other = "tenant";
+        if (kind == DatabaseKind.POSTGRESQL) {
+            administer("DO $$ BEGIN CREATE ROLE tenant_role ROLE " + DatabaseServer.USER
+                    + "; EXCEPTION WHEN duplicate_object THEN END $$");
+            execute("CREATE SCHEMA tenant; GRANT USAGE ON SCHEMA tenant TO tenant_role");
+        } else {
+            other = database.createDatabase();
+        }
+        for (String table : List.of("cell", other + ".cell")) {
+            execute("CREATE TABLE " + table + " (id int PRIMARY KEY, n int)"
+                    + (kind == DatabaseKind.POSTGRESQL
+                            ? " WITH (autovacuum_enabled = false); GRANT ALL ON " + table + " TO tenant_role"
+                            : ""));
+        }
+        long seed = Long.getLong("fence.seed", 1);
+        int rounds = Integer.getInteger("fence.rounds", 25);
+        for (FenceComparison.Isolation isolation : FenceComparison.Isolation.values()) {
+            List<List<String>> transcripts = new ArrayList<>();
+            for (boolean isFenced : List.of(false, true)) {
+                try (FenceComparison run =
+                        new FenceComparison(kind, database.url(name), other, settings, isolation, isFenced)) {
+                    transcripts.add(run.run(seed + isolation.ordinal(), rounds, (long) rounds * isolation.ordinal()));
+                }
+            }
+            assertThat(transcripts.get(0)).anyMatch(line -> line.contains("error"));
+            assertEquals(
+                    String.join("\n", transcripts.get(0)),
+                    String.join("\n", transcripts.get(1)),
+                    isolation + ", seed " + seed);
+        }
+    }
+
     @Test
-    void earlierLeader_isRejectedBeforeItsWork_evenIfTheLaterOneRolledBack() throws Exception {
-        fence.run(new Oblivious(7), connection -> assign(connection, 1, 7));
+    void earlierLeader_isRejected_evenIfTheLaterOneRolledBack() throws Exception {
+        Leadership earlier = new Oblivious(7);
+        fence.run(earlier, connection -> assign(connection, 1, 7));
         assertThatThrownBy(() -> fence.run(new Oblivious(Long.MAX_VALUE), connection -> {
                     assign(connection, 2, 8);
                     throw new InterruptedException();
                 }))
                 .isInstanceOf(InterruptedException.class);
 
-        AtomicBoolean hasRun = new AtomicBoolean();
-        assertThatThrownBy(() -> fence.run(new Oblivious(7), connection -> hasRun.set(true)))
+        assertThatThrownBy(() -> fence.run(earlier, connection -> assign(connection, 3, 7)))
                 .isInstanceOf(FencedException.class)
                 .hasMessageContainingAll("/outbox", "7", String.valueOf(Long.MAX_VALUE));
+        AtomicBoolean hasRun = new AtomicBoolean();
+        for (Leadership stale : List.of(earlier, new Oblivious(6))) {
+            assertThatThrownBy(() -> fence.run(stale, connection -> hasRun.set(true)))
+                    .isInstanceOf(FencedException.class);
+        }
         assertThat(hasRun).isFalse();
         assertThat(owners()).containsExactly(7L, 0L, 0L, 0L);
+    }
+
+    @Test
+    void storedRow_staysWithTheFirstChroot_andOtherChrootsAreIndependent() throws Exception {
+        fence.createTable();
+        execute("INSERT INTO matriarch_fence VALUES ('/outbox', 50)");
+        assertThatThrownBy(() -> fence.run(new Oblivious("/a", "/outbox/candidate", 49), connection -> {}))
+                .isInstanceOf(FencedException.class);
+
+        Paused first = new Paused(fence, new Oblivious("/a", "/outbox/candidate", 51), 1);
+        Paused second = new Paused(fence, new Oblivious("/b", "/outbox/candidate", 3), 2);
+        fence.run(new Oblivious(2), connection -> assign(connection, 3, 2));
+
+        assertThat(first.resume() && second.resume()).isTrue();
+        assertThat(owners()).containsExactly(51L, 3L, 2L, 0L);
+    }
+
+    @Test
+    void pausedLeaderWithADefaultRole_losesItsLocks() throws Exception {
+        String role = "owner_of_" + name;
+        administer("CREATE ROLE " + role);
+        if (kind == DatabaseKind.POSTGRESQL) {
+            administer("GRANT " + role + " TO " + DatabaseServer.USER);
+            administer("ALTER ROLE " + DatabaseServer.USER + " IN DATABASE " + name + " SET role = " + role);
+            execute("GRANT ALL ON SCHEMA public TO " + role + "; GRANT ALL ON account TO " + role);
+        } else {
+            administer("GRANT " + role + " TO " + DatabaseServer.USER + "@'127.0.0.1'");
+            execute("SET DEFAULT ROLE " + role);
+        }
+        SqlFence withRole = new SqlFence(pool(database.url(name)));
+        Paused former = new Paused(withRole, new Oblivious(7), 1);
+
+        withRole.run(new Oblivious(8), connection -> assign(connection, 1, 8));
+
+        assertThatThrownBy(former::resume).hasCauseInstanceOf(SQLException.class);
+        assertThat(owners()).containsExactly(8L, 0L, 0L, 0L);
+    }
+
+    /** The deletion bypasses the lease, so only the fence can stop the former holder. */
+    @Test
+    void formerLockHolder_losesItsRowLocks_andCannotCommit() throws Exception {
+        try (HeldLock former = one.lock("/locks/17").acquire()) {
+            Paused paused = new Paused(work -> fence.call(former, work), 1, 1);
+            Paused parallel = new Paused(work -> new SqlFence(pool).call(former, work), 2, 1);
+            assertThat(parallel.resume()).isTrue();
+            former.exclusiveLeadership().multi(List.of(Op.delete(former.guard().getPath(), -1)));
+
+            try (HeldLock later = two.lock("/locks/17").acquire()) {
+                fence.run(later, connection -> assign(connection, 1, 2));
+            }
+
+            assertThatThrownBy(paused::resume).isInstanceOf(ExecutionException.class);
+            assertThatThrownBy(() -> fence.run(former, connection -> assign(connection, 3, 1)))
+                    .isInstanceOf(FencedException.class);
+        }
+        assertThat(owners()).containsExactly(2L, 1L, 0L, 0L);
+    }
+
+    @Test
+    void locks_leaveNoRows_andOnlyHeldExclusiveOnesAreAccepted() throws Exception {
+        fence.createTable();
+        HeldLock released = null;
+        for (int account = 1; account <= 4; account++) {
+            int id = account;
+            try (HeldLock lock = one.readWriteLock("/locks/" + id).writeLock().acquire()) {
+                fence.run(lock, connection -> assign(connection, id, 1));
+                released = lock;
+            }
+        }
+        HeldLock last = released;
+        assertThatThrownBy(() -> fence.run(last, connection -> assign(connection, 1, 2)))
+                .isInstanceOf(FencedException.class);
+        try (HeldLock reader = one.readWriteLock("/locks/1").readLock().acquire();
+                HeldLock permit = one.semaphore("/permits", 2)
+                        .tryAcquire(Duration.ofDays(1))
+                        .orElseThrow()) {
+            for (HeldLock shared : List.of(reader, permit)) {
+                assertThatIllegalArgumentException().isThrownBy(() -> fence.run(shared, connection -> {}));
+            }
+        }
+        assertThat(owners()).containsOnly(1L);
+        try (Connection connection = pool.getConnection();
+                Statement statement = connection.createStatement()) {
+            assertThat(statement.executeQuery("SELECT 1 FROM matriarch_fence").next())
+                    .isFalse();
+        }
     }
 
     @Test
     void pausedLeader_losesItsLocks_andCannotCommit() throws Exception {
         Paused first = new Paused(fence, new Oblivious(7), 1);
         Paused second = new Paused(fence, new Oblivious(7), 2);
-        Paused otherElection = new Paused(fence, new Oblivious("/Outbox/candidate", 3), 3);
+        Paused otherElection = new Paused(fence, new Oblivious("", "/Outbox/candidate", 3), 3);
 
         new SqlFence(pool(database.url(name))).run(new Oblivious(8), connection -> assign(connection, 1, 8));
 
@@ -219,18 +369,23 @@ abstract class SqlFenceFixture extends TwoSessions {
         assertThat(owners()).containsExactly(7L, 8L, 1L, 0L);
     }
 
+    /** MariaDB hides the former leader's connection from another user, so that transaction fails at its commit. */
     @Test
-    void successorWithAnotherUser_reportsTheLock_andContinuesWhenItIsFree() throws Exception {
+    void successorWithAnotherUser_neverBeginsBeforeACommitOfTheFormerLeader() throws Exception {
         Paused former = new Paused(fence, new Oblivious(7), 1);
         SqlFence other = new SqlFence(pool(database.url(name, DatabaseServer.OTHER_USER, database.port())));
 
-        assertThatThrownBy(() -> other.run(new Oblivious(8), connection -> assign(connection, 2, 8)))
-                .isInstanceOf(SQLTransientException.class)
-                .hasMessageContainingAll("/outbox", "same database user");
-
-        assertThat(former.resume()).isTrue();
+        if (kind == DatabaseKind.POSTGRESQL) {
+            assertThatThrownBy(() -> other.run(new Oblivious(8), connection -> assign(connection, 2, 8)))
+                    .isInstanceOf(SQLTransientException.class)
+                    .hasMessageContainingAll("/outbox", "same database user");
+            assertThat(former.resume()).isTrue();
+        }
         other.run(new Oblivious(8), connection -> assign(connection, 2, 8));
-        assertThat(owners()).containsExactly(7L, 8L, 0L, 0L);
+        if (kind == DatabaseKind.MARIADB) {
+            assertThatThrownBy(former::resume).hasCauseInstanceOf(FencedException.class);
+        }
+        assertThat(owners()).containsExactly(kind == DatabaseKind.POSTGRESQL ? 7L : 0L, 8L, 0L, 0L);
     }
 
     @Test
@@ -264,15 +419,24 @@ abstract class SqlFenceFixture extends TwoSessions {
                     fence.run(new Oblivious(8), later -> assign(later, 1, 8));
                     assign(connection, 1, 7);
                 }))
-                .isInstanceOf(FencedException.class);
+                .isInstanceOf(kind == DatabaseKind.POSTGRESQL ? FencedException.class : SQLException.class);
         assertThat(owners()).containsExactly(8L, 0L, 0L, 0L);
     }
 
     @Test
-    void missingTable_isNamedWithItsScript() throws Exception {
-        execute("DROP TABLE matriarch_fence");
-        assertThatThrownBy(() -> fence.run(new Oblivious(7), connection -> {}))
-                .hasMessageContainingAll("createTable", ".sql");
+    void tableThatTheUserCannotCreate_isNamedWithItsDdl() throws Exception {
+        if (kind == DatabaseKind.MARIADB) {
+            administer("REVOKE CREATE ON " + name + ".* FROM " + DatabaseServer.OTHER_USER + "@'127.0.0.1'");
+        } else {
+            execute("REVOKE CREATE ON SCHEMA public FROM PUBLIC");
+        }
+        SqlFence other = new SqlFence(pool(database.url(name, DatabaseServer.OTHER_USER, database.port())));
+        String message = catchThrowable(() -> other.run(new Oblivious(7), connection -> {}))
+                .getMessage();
+
+        execute(message.substring(message.indexOf("CREATE TABLE")));
+        other.run(new Oblivious(7), connection -> assign(connection, 1, 7));
+        assertThat(owners()).containsExactly(7L, 0L, 0L, 0L);
     }
 
     @Test

@@ -60,6 +60,11 @@ public final class LockGrant implements AutoCloseable {
         }
     }
 
+    /** Returns the lease of the lock's znode, which a writer shares with its read locks. */
+    public Leadership leadership() {
+        return leadership;
+    }
+
     /** Returns whether the lock is still held. */
     public boolean isHeld() {
         return !isClosed && leadership.isCurrent();
