@@ -2,7 +2,7 @@ package io.matriarch.spring;
 
 import io.matriarch.candidate.FencedException;
 import io.matriarch.candidate.Leadership;
-import io.matriarch.candidate.internal.sql.FencedTransaction;
+import io.matriarch.candidate.internal.sql.LeaseCheck;
 import java.lang.reflect.Method;
 import java.sql.SQLException;
 import java.util.Arrays;
@@ -85,10 +85,19 @@ final class Call {
             if (cause instanceof FencedException) {
                 break;
             } else if (cause instanceof SQLException) {
-                return FencedTransaction.ended(leadership, failure);
+                return LeaseCheck.ended(leadership, failure);
             }
         }
         return failure;
+    }
+
+    /** Throws unless a transaction without a fence may commit. A handover waits for this call, but not for its caller. */
+    synchronized void requireLeaseForCommit() {
+        if (hasEnded) {
+            LeaseCheck.requireCurrent(leadership);
+        } else {
+            LeaseCheck.requireExclusive(leadership);
+        }
     }
 
     boolean hasLostLease() {

@@ -1,86 +1,80 @@
 package io.matriarch.spring;
 
+import io.matriarch.candidate.internal.sql.FencedSource;
 import io.matriarch.candidate.internal.sql.FencedTransaction;
-import java.sql.Connection;
+import io.matriarch.candidate.internal.sql.LeaseCheck;
 import java.sql.SQLException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
-import org.springframework.jdbc.datasource.ConnectionHolder;
-import org.springframework.transaction.CannotCreateTransactionException;
-import org.springframework.transaction.TransactionSystemException;
+import org.jspecify.annotations.Nullable;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.UncategorizedSQLException;
+import org.springframework.jdbc.support.SQLExceptionSubclassTranslator;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/** Connects the fence of one transaction to Spring's commit and rollback. Used on the transaction's thread. */
+/** Ties the fence of one transaction to Spring's commit and rollback. Used on the transaction's thread. */
 final class FencedSynchronization implements TransactionSynchronization {
-    private final DataSource source;
     private final Call call;
-    private final FencedTransaction fence;
+
+    /** Null for a transaction that the fence does not support. */
+    private final @Nullable FencedTransaction fence;
+
     private boolean isVerified;
 
-    private FencedSynchronization(DataSource source, Call call, FencedTransaction fence) {
-        this.source = source;
+    private FencedSynchronization(Call call, @Nullable FencedTransaction fence) {
         this.call = call;
         this.fence = fence;
     }
 
-    /** Fences a transaction that has just begun. */
-    static void begin(DataSource source, Call call) {
-        if (!(TransactionSynchronizationManager.getResource(source) instanceof ConnectionHolder holder)) {
-            throw new CannotCreateTransactionException(
-                    "Cannot fence the transaction: its manager exposes no JDBC connection. With JPA, configure a JpaDialect.");
-        }
-        try {
-            register(source, call, holder.getConnection()).begin();
-        } catch (SQLException e) {
-            throw failure(e);
-        }
-    }
-
-    /** Fences the thread's transaction on {@code source}, unless there is none, it only reads, or it is fenced already. */
-    static void joinIfActive(DataSource source, Call call) {
-        if (!TransactionSynchronizationManager.isSynchronizationActive()
-                || !TransactionSynchronizationManager.isActualTransactionActive()
-                || TransactionSynchronizationManager.isCurrentTransactionReadOnly()
-                || !(TransactionSynchronizationManager.getResource(source) instanceof ConnectionHolder holder)
-                || isFenced(source, call)) {
-            return;
-        }
-        try {
-            if (!holder.getConnection().getAutoCommit()) {
-                register(source, call, holder.getConnection()).join(source);
-            }
-        } catch (SQLException e) {
-            throw failure(e);
-        }
-    }
-
-    private static boolean isFenced(DataSource source, Call call) {
-        return TransactionSynchronizationManager.getSynchronizations().stream()
-                .anyMatch(other -> other instanceof FencedSynchronization fenced
-                        && fenced.source.equals(source)
-                        && fenced.call.leadership().equals(call.leadership()));
-    }
-
-    /** Registers the fence before it takes a lock, so that it is closed however the transaction ends. */
-    private static FencedTransaction register(DataSource source, Call call, Connection connection) throws SQLException {
-        FencedTransaction fence = new FencedTransaction(connection, call.leadership());
-        TransactionSynchronizationManager.registerSynchronization(new FencedSynchronization(source, call, fence));
+    static void register(Call call, @Nullable FencedTransaction fence) {
+        TransactionSynchronizationManager.registerSynchronization(new FencedSynchronization(call, fence));
         call.noteFencedTransaction();
-        return fence;
     }
 
-    private static RuntimeException failure(SQLException e) {
-        return new CannotCreateTransactionException("Cannot fence the transaction: " + e.getMessage(), e);
-    }
-
-    @Override
-    public void beforeCommit(boolean isReadOnly) {
-        try {
-            fence.verify();
-            isVerified = true;
-        } catch (SQLException e) {
-            throw new TransactionSystemException("Cannot check the fence before the commit: " + e.getMessage(), e);
+    /** Fences the transaction of the method's caller, unless there is none, it only reads, or it is fenced already. */
+    static void join(List<FencedManager> managers, Call call) {
+        if (TransactionSynchronizationManager.isSynchronizationActive()
+                && TransactionSynchronizationManager.isActualTransactionActive()
+                && !TransactionSynchronizationManager.isCurrentTransactionReadOnly()
+                && registered().noneMatch(other -> other.call.leadership().equals(call.leadership()))) {
+            Set<DataSource> fenced = new HashSet<>(); // several managers may share a data source
+            for (FencedManager manager : managers) {
+                DataSource source = manager.fences().map(FencedSource::source).orElse(null);
+                if (source != null && !fenced.contains(source) && manager.fence(call, true)) {
+                    fenced.add(source);
+                }
+            }
+            if (fenced.isEmpty()) {
+                register(call, null);
+            }
         }
+    }
+
+    static void verifyAll() {
+        registered().forEach(FencedSynchronization::verify);
+    }
+
+    private static Stream<FencedSynchronization> registered() {
+        return TransactionSynchronizationManager.getSynchronizations().stream()
+                .filter(FencedSynchronization.class::isInstance)
+                .map(FencedSynchronization.class::cast);
+    }
+
+    private void verify() {
+        if (fence == null) {
+            call.requireLeaseForCommit();
+        } else {
+            try {
+                fence.verify();
+            } catch (SQLException e) {
+                throw call.leadership().isCurrent() ? Translation.of(e) : LeaseCheck.ended(call.leadership(), e);
+            }
+        }
+        isVerified = true;
     }
 
     @Override
@@ -88,6 +82,18 @@ final class FencedSynchronization implements TransactionSynchronization {
         if (!isVerified && call.hasLostLease()) {
             call.noteLostTransaction();
         }
-        fence.close();
+        if (fence != null) {
+            fence.close();
+        }
+    }
+
+    /** A class of its own, because spring-jdbc is optional. */
+    private static final class Translation {
+        /** Not a {@code TransactionException}, after which Spring would not roll back. A serialization failure stays retryable. */
+        static RuntimeException of(SQLException e) {
+            String task = "Checking the fence before the commit";
+            DataAccessException known = new SQLExceptionSubclassTranslator().translate(task, null, e);
+            return known != null ? known : new UncategorizedSQLException(task, null, e);
+        }
     }
 }

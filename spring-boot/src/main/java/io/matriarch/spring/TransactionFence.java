@@ -1,137 +1,120 @@
 package io.matriarch.spring;
 
-import io.matriarch.candidate.internal.sql.FenceTable;
+import io.matriarch.candidate.Leadership;
+import io.matriarch.candidate.internal.sql.FencedSource;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.SQLSyntaxErrorException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import javax.sql.DataSource;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.BeanWrapper;
-import org.springframework.beans.PropertyAccessorFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanPostProcessor;
-import org.springframework.transaction.TransactionExecution;
-import org.springframework.transaction.TransactionExecutionListener;
-import org.springframework.transaction.TransactionManager;
-import org.springframework.transaction.support.AbstractPlatformTransactionManager;
-import org.springframework.transaction.support.DefaultTransactionStatus;
+import org.springframework.transaction.ConfigurableTransactionManager;
 
 /**
- * Fences every transaction that may write to a {@link DataSource} while an annotated method runs on its thread. It listens to the
- * transaction managers, so it also covers {@code TransactionTemplate} and repositories.
+ * Fences every transaction that may write while an annotated method runs on its thread. It listens to the transaction managers, so it also
+ * covers {@code TransactionTemplate} and repositories.
  */
 final class TransactionFence implements BeanPostProcessor, SmartInitializingSingleton {
     static final String BEAN = "candidateTransactionFence";
+    static final String PROPERTY = CandidateProperties.PREFIX + ".fence-transactions";
 
     private static final Log LOG = LogFactory.getLog(TransactionFence.class);
 
-    /** Parts of the class names of managers that write to a relational database, but may not expose a connection. */
-    private static final List<String> RELATIONAL = List.of("Jta", "R2dbc", "Jpa", "Hibernate", "DataSource", "Jdbc");
-
     private final ListableBeanFactory beans;
+    private final boolean isEnabled;
     private final List<FencedManager> managers = new CopyOnWriteArrayList<>();
+    private volatile @Nullable Elections elections;
 
-    private TransactionFence(ListableBeanFactory beans) {
+    TransactionFence(ListableBeanFactory beans, boolean isEnabled) {
         this.beans = beans;
-    }
-
-    /** Has a general return type, so that the caller's class can be verified without spring-tx. */
-    static BeanPostProcessor create(ListableBeanFactory beans) {
-        return new TransactionFence(beans);
-    }
-
-    private record FencedManager(AbstractPlatformTransactionManager manager, DataSource source)
-            implements TransactionExecutionListener {
-        @Override
-        public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
-            Call call = Call.current();
-            if (failure != null || call == null || !transaction.isNewTransaction() || transaction.isReadOnly()) {
-                return;
-            }
-            try {
-                FencedSynchronization.begin(source, call);
-            } catch (RuntimeException e) {
-                rollBack((DefaultTransactionStatus) transaction, e);
-                throw e;
-            }
-        }
-
-        /** Spring does not end a transaction whose listener throws. It does resume a suspended one, so this copy leaves that out. */
-        private void rollBack(DefaultTransactionStatus begun, RuntimeException cause) {
-            try {
-                manager.rollback(new DefaultTransactionStatus(
-                        begun.getTransactionName(),
-                        begun.getTransaction(),
-                        true,
-                        begun.isNewSynchronization(),
-                        false,
-                        false,
-                        false,
-                        null));
-            } catch (RuntimeException e) {
-                cause.addSuppressed(e);
-            }
-        }
+        this.isEnabled = isEnabled;
     }
 
     /** Fences the transactions that were begun before the call. */
     void joinAll(Call call) {
-        managers.forEach(fenced -> FencedSynchronization.joinIfActive(fenced.source(), call));
+        if (!managers.isEmpty()) {
+            FencedSynchronization.join(managers, call);
+        }
     }
 
     /** After the initialization, in which a JPA manager finds its data source. */
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
-        if (bean instanceof AbstractPlatformTransactionManager manager) {
-            BeanWrapper properties = PropertyAccessorFactory.forBeanPropertyAccess(manager);
-            if (properties.isReadableProperty("dataSource")
-                    && properties.getPropertyValue("dataSource") instanceof DataSource source) {
-                FencedManager fenced = new FencedManager(manager, source);
-                manager.addListener(fenced);
-                managers.add(fenced);
-            }
+        if (bean instanceof ConfigurableTransactionManager manager) {
+            listenTo(manager);
         }
         return bean;
     }
 
-    /** Runs after the migrations of the database. */
+    private synchronized void listenTo(ConfigurableTransactionManager manager) {
+        if (isEnabled && manager.getTransactionExecutionListeners().stream().noneMatch(managers::contains)) {
+            FencedManager fenced = new FencedManager(manager, this::leaderships);
+            // A copy, because another thread may have a transaction already.
+            manager.setTransactionExecutionListeners(
+                    Stream.concat(manager.getTransactionExecutionListeners().stream(), Stream.of(fenced))
+                            .collect(Collectors.toCollection(ArrayList::new)));
+            managers.add(fenced);
+        }
+    }
+
+    /** The leaderships under which a {@link LeaderOnly} method could be called now. */
+    private List<Leadership> leaderships() {
+        Elections known = elections;
+        return known == null
+                ? List.of()
+                : known.inUse().all().stream()
+                        .flatMap(election -> election.candidacy().leadership().stream())
+                        .toList();
+    }
+
+    /** Runs after the migrations of the database. An application without annotated methods needs no table. */
     @Override
     public void afterSingletonsInstantiated() {
-        beans.getBeansOfType(TransactionManager.class).forEach((name, manager) -> {
-            if (RELATIONAL.stream().anyMatch(manager.getClass().getSimpleName()::contains)
-                    && managers.stream().noneMatch(fenced -> fenced.manager().equals(manager))) {
-                throw refusal(
-                        "the transaction manager '" + name + "' ("
-                                + manager.getClass().getName()
-                                + ") cannot be fenced. Use a JdbcTransactionManager, or a JpaTransactionManager with a DataSource.");
+        if (!isEnabled) {
+            return;
+        }
+        // Some were created before this post-processor, or are lazy.
+        beans.getBeansOfType(ConfigurableTransactionManager.class, false, true)
+                .values()
+                .forEach(this::listenTo);
+        LeaderOnlyPostProcessor methods = beans.getBean(LeaderOnlyPostProcessor.class);
+        if (!methods.electionNames().all().isEmpty()) {
+            elections = beans.getBean(Elections.class);
+        }
+        if (elections != null || !methods.jobs().all().isEmpty()) {
+            createTables();
+        }
+    }
+
+    /** A further database, which the application may only read, is fenced without the table. */
+    private void createTables() {
+        List<SQLException> refusals = new ArrayList<>();
+        boolean hasTable = false;
+        for (FencedSource fences :
+                managers.stream().flatMap(fenced -> fenced.fences().stream()).toList()) {
+            try (Connection connection = fences.source().getConnection()) {
+                if (FencedSource.appliesTo(connection)) {
+                    fences.createTable(connection);
+                    hasTable = true;
+                }
+            } catch (SQLSyntaxErrorException e) {
+                refusals.add(e);
+            } catch (SQLException | RuntimeException e) { // a routing data source may have no default
+                LOG.info("Cannot check the table matriarch_fence yet, so the first transaction will: " + e);
+                hasTable = true;
             }
-        });
-        if (managers.isEmpty()) {
-            throw refusal("no transaction manager has a DataSource. Configure spring.datasource.url.");
         }
-        List<String> problems = new ArrayList<>();
-        managers.forEach(fenced -> check(fenced.source(), problems));
-        if (problems.size() == managers.size()) {
-            throw refusal(String.join(" ", problems));
+        if (!hasTable && !refusals.isEmpty()) {
+            throw new IllegalStateException(refusals.get(0).getMessage() + "To run without the fence, set " + PROPERTY
+                    + "=false. A paused leader can then commit after its successor has begun.");
         }
-        problems.forEach(problem -> LOG.warn("Annotated methods cannot write to one of the data sources. " + problem));
-    }
-
-    /** An unreachable database does not fail the startup. Its first transaction reports any problem. */
-    private static void check(DataSource source, List<String> problems) {
-        try (Connection connection = source.getConnection()) {
-            FenceTable.findProblem(connection).ifPresent(problems::add);
-        } catch (SQLException | IllegalStateException e) { // a routing data source may have no default
-            LOG.warn("Cannot check the table matriarch_fence: " + e);
-        }
-    }
-
-    private static IllegalStateException refusal(String why) {
-        return new IllegalStateException("Cannot apply matriarch.candidate.fence-transactions=true: " + why);
     }
 }

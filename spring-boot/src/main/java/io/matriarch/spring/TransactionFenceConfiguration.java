@@ -1,37 +1,26 @@
 package io.matriarch.spring;
 
 import org.springframework.beans.factory.config.BeanDefinition;
-import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Condition;
-import org.springframework.context.annotation.ConditionContext;
-import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Role;
-import org.springframework.core.type.AnnotatedTypeMetadata;
-import org.springframework.util.ClassUtils;
+import org.springframework.core.env.Environment;
 
-/** Registers the {@link TransactionFence}. */
+/** Registers the {@link TransactionFence}. Its properties are read at startup, because AOT processing fixes conditions. */
 @Configuration(proxyBeanMethods = false)
+@ConditionalOnClass(name = "org.springframework.transaction.TransactionExecutionListener")
 class TransactionFenceConfiguration {
     @Bean(name = TransactionFence.BEAN)
     @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-    @Conditional(FencesTransactions.class)
-    static BeanPostProcessor candidateTransactionFence(ConfigurableListableBeanFactory beans) {
-        if (!ClassUtils.isPresent("org.springframework.jdbc.datasource.ConnectionHolder", beans.getBeanClassLoader())) {
-            throw new IllegalStateException("matriarch.candidate.fence-transactions=true needs spring-jdbc."
-                    + " Add spring-boot-starter-jdbc or spring-boot-starter-data-jpa.");
-        }
-        return TransactionFence.create(beans);
-    }
-
-    /** Without an election there is nothing to fence, and a test may use any database. */
-    static final class FencesTransactions implements Condition {
-        @Override
-        public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
-            StarterProperties properties = StarterProperties.of(context.getEnvironment());
-            return properties.fenceTransactions() && !properties.unguarded();
-        }
+    static TransactionFence candidateTransactionFence(ConfigurableListableBeanFactory beans, Environment environment) {
+        // Without an election there is nothing to fence, and a test may use any database.
+        StarterProperties properties = StarterProperties.of(environment);
+        boolean isEnabled = Binder.get(environment)
+                .bind(TransactionFence.PROPERTY, Boolean.class)
+                .orElse(true);
+        return new TransactionFence(beans, isEnabled && properties.hasServers() && !properties.unguarded());
     }
 }

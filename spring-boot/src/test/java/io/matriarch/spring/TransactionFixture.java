@@ -2,6 +2,7 @@ package io.matriarch.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.zaxxer.hikari.HikariDataSource;
@@ -13,14 +14,22 @@ import io.matriarch.candidate.SqlFence;
 import io.matriarch.harness.database.DatabaseKind;
 import io.matriarch.harness.database.DatabaseServer;
 import io.matriarch.harness.proxy.TcpProxy;
+import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Consumer;
 import javax.sql.DataSource;
+import org.apache.zookeeper.Op;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -29,11 +38,18 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
+import org.springframework.transaction.annotation.Isolation;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.AbstractPlatformTransactionManager;
+import org.springframework.transaction.support.DefaultTransactionStatus;
+import org.springframework.transaction.support.TransactionTemplate;
 
-/** The tests of {@code fence-transactions} that each database passes. */
+/** The tests of the default fence that each database passes. */
 abstract class TransactionFixture extends ApplicationFixture {
     private static DatabaseServer database;
 
@@ -51,7 +67,6 @@ abstract class TransactionFixture extends ApplicationFixture {
         database = database == null ? new DatabaseServer(kind) : database;
         url = database.url(database.createDatabase());
         direct = new JdbcTemplate(new DriverManagerDataSource(url));
-        new SqlFence(direct.getDataSource()).createTable();
         direct.execute("CREATE TABLE entry (name varchar(20) PRIMARY KEY)");
     }
 
@@ -66,10 +81,10 @@ abstract class TransactionFixture extends ApplicationFixture {
     @EnableTransactionManagement(proxyTargetClass = true)
     static class Database {
         @Bean
-        static HikariDataSource dataSource(@Value("${url}") String url) {
+        static HikariDataSource dataSource(@Value("${url}") String url, @Value("${connections:3}") int connections) {
             HikariDataSource pool = new HikariDataSource();
             pool.setJdbcUrl(url);
-            pool.setMaximumPoolSize(3);
+            pool.setMaximumPoolSize(connections);
             return pool;
         }
 
@@ -114,14 +129,15 @@ abstract class TransactionFixture extends ApplicationFixture {
     private SpringApplicationBuilder fenced(Class<?>... beans) {
         return application(Database.class, Ledger.class, Guarded.class)
                 .sources(beans)
-                .properties("url=" + url, "matriarch.candidate.fence-transactions=true");
+                .properties("url=" + url);
     }
 
     private List<String> entries() {
         return direct.queryForList("SELECT name FROM entry ORDER BY name", String.class);
     }
 
-    private void pretendALaterLeader(String election) {
+    private void pretendALaterLeader(String election) throws SQLException {
+        new SqlFence(direct.getDataSource()).createTable();
         direct.update("DELETE FROM matriarch_fence");
         direct.update("INSERT INTO matriarch_fence VALUES (?, ?)", election, Long.MAX_VALUE);
     }
@@ -136,9 +152,9 @@ abstract class TransactionFixture extends ApplicationFixture {
         pretendALaterLeader(path);
 
         List<Runnable> rejected = List.of(
+                () -> ledger.anyone("outer", () -> ledger.lead("joined", () -> {})),
                 () -> ledger.lead("own", () -> {}),
-                () -> guarded.run(() -> ledger.anyone("inner", () -> {})),
-                () -> ledger.anyone("outer", () -> ledger.lead("joined", () -> {})));
+                () -> guarded.run(() -> ledger.anyone("inner", () -> {})));
         for (Runnable write : rejected) {
             assertThatThrownBy(write::run).isInstanceOf(FencedException.class).hasMessageContaining("later leader");
         }
@@ -244,18 +260,138 @@ abstract class TransactionFixture extends ApplicationFixture {
     }
 
     @Test
-    void job_isFencedByItsOwnElection() {
+    void job_isFencedByItsOwnElection() throws Exception {
         pretendALaterLeader(path + "-jobs/report/instances");
         run(fenced(Report.class));
         eventually(() -> assertThat(warnings().toString()).contains("later leader"));
         assertThat(entries()).isEmpty();
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void callersTransaction_commits_alsoIfItIsOlderThanTheLeadership(Isolation isolation) throws Exception {
+        if (kind == DatabaseKind.MARIADB) {
+            url += "&sessionVariables=innodb_snapshot_isolation=ON";
+        }
+        ConfigurableApplicationContext context = runLeader(fenced());
+        Ledger ledger = context.getBean(Ledger.class);
+        Candidacy candidacy = context.getBean(Candidacy.class);
+        long formerToken = awaitLeadership(candidacy).fencingToken();
+        ledger.lead("a", () -> {});
+        TransactionTemplate caller = new TransactionTemplate(context.getBean(JdbcTransactionManager.class));
+        caller.setIsolationLevel(isolation.value());
+
+        caller.executeWithoutResult(status -> {
+            ledger.read();
+            candidacy.resign(Duration.ZERO);
+            eventually(() -> assertThat(context.getBean(Guarded.class).leadership())
+                    .hasValueSatisfying(
+                            later -> assertThat(later.fencingToken()).isGreaterThan(formerToken)));
+            ledger.lead("b", () -> {});
+        });
+
+        assertThat(entries()).containsExactly("a", "b");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void firstTransaction_needsNoSecondConnection(boolean isJoined) throws Exception {
+        Ledger ledger = runLeader(fenced().properties("connections=1")).getBean(Ledger.class);
+        if (isJoined) {
+            ledger.anyone("caller", () -> ledger.lead("a", () -> {}));
+        } else {
+            ledger.lead("a", () -> {});
+        }
+        assertThat(entries()).contains("a");
+    }
+
     @Test
-    void setupThatCannotBeFenced_failsTheStartup() {
-        assertThat(startupFailure(application().properties("matriarch.candidate.fence-transactions=true")))
-                .contains("no transaction manager");
-        direct.execute("DROP TABLE matriarch_fence");
-        assertThat(startupFailure(fenced())).contains("matriarch_fence does not exist", ".sql");
+    void setupOfAnotherListener_lastsForTheFirstTransaction() throws Exception {
+        ConfigurableApplicationContext context = runLeader(fenced());
+        JdbcTransactionManager manager = context.getBean(JdbcTransactionManager.class);
+        List<TransactionExecutionListener> listeners = new ArrayList<>(manager.getTransactionExecutionListeners());
+        listeners.add(0, new TransactionExecutionListener() {
+            @Override
+            public void afterBegin(TransactionExecution transaction, Throwable failure) {
+                new JdbcTemplate(manager.getDataSource()).update("INSERT INTO entry VALUES ('setup')");
+            }
+        });
+        manager.setTransactionExecutionListeners(listeners);
+
+        context.getBean(Ledger.class).lead("a", () -> {});
+
+        assertThat(entries()).containsExactly("a", "setup");
+    }
+
+    /** A transaction manager without a database. */
+    static class Recording extends AbstractPlatformTransactionManager {
+        private static final long serialVersionUID = 1;
+
+        @Autowired
+        transient Journal journal;
+
+        @Override
+        protected Object doGetTransaction() {
+            return this;
+        }
+
+        @Override
+        protected void doBegin(Object transaction, TransactionDefinition definition) {}
+
+        @Override
+        protected void doCommit(DefaultTransactionStatus status) {
+            journal.add("commit");
+        }
+
+        @Override
+        protected void doRollback(DefaultTransactionStatus status) {
+            journal.add("rollback");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, false", "false, true", "true, false"})
+    void unsupportedManager_commitsOnlyWithALease(boolean isJoined, boolean isUnsynchronized) throws Exception {
+        ConfigurableApplicationContext context = runLeader(application(Recording.class, Guarded.class));
+        Recording manager = context.getBean(Recording.class);
+        if (isUnsynchronized) {
+            manager.setTransactionSynchronization(AbstractPlatformTransactionManager.SYNCHRONIZATION_NEVER);
+        }
+        TransactionTemplate template = new TransactionTemplate(manager);
+        Guarded guarded = context.getBean(Guarded.class);
+        Consumer<Runnable> transaction = isJoined
+                ? work -> template.executeWithoutResult(status -> guarded.run(work))
+                : work -> guarded.run(() -> template.executeWithoutResult(status -> work.run()));
+
+        transaction.accept(() -> {});
+        assertThatThrownBy(() -> transaction.accept(() -> {
+                    Leadership leadership = CurrentLeadership.get();
+                    catchThrowable(() -> leadership.multi(List.of(Op.delete(leadership.path(), -1))));
+                    while (leadership.isCurrent()) {
+                        catchThrowable(() -> new CountDownLatch(1).await());
+                    }
+                }))
+                .isInstanceOf(FencedException.class);
+
+        assertThat(journal.entries()).containsExactly("commit", "rollback");
+    }
+
+    @Test
+    void tableThatCannotBeCreated_failsTheStartupWithTheDdl_unlessTheFenceIsNotNeeded() throws Exception {
+        if (kind == DatabaseKind.MARIADB) {
+            new JdbcTemplate(new DriverManagerDataSource(url.replace("user=" + DatabaseServer.USER, "user=root")))
+                    .execute("REVOKE CREATE ON " + direct.queryForObject("SELECT DATABASE()", String.class) + ".* FROM "
+                            + DatabaseServer.OTHER_USER + "@'127.0.0.1'");
+        } else {
+            direct.execute("REVOKE CREATE ON SCHEMA public FROM PUBLIC");
+        }
+        url = url.replace("user=" + DatabaseServer.USER, "user=" + DatabaseServer.OTHER_USER);
+
+        assertThat(startupFailure(fenced())).contains("CREATE TABLE", "fence-transactions=false");
+        run(application(Database.class).properties("url=" + url)).close();
+        runLeader(fenced().properties("matriarch.candidate.fence-transactions=false"))
+                .getBean(Ledger.class)
+                .lead("a", () -> {});
+        assertThat(entries()).containsExactly("a");
     }
 }
