@@ -27,9 +27,7 @@ public final class Main {
         outbox.createTable();
         // snippet: outbox
         SqlFence fence = new SqlFence(database);
-        fence.createTable();
         try (Candidacy candidacy = Candidacy.builder(servers, "/elections/outbox")
-                .ownWitness() // hands over at once if this process dies
                 .healthy(outbox::isReachable, Duration.ofSeconds(2), Duration.ofSeconds(5)) // interval, timeout
                 .abandonAfter(Duration.ofSeconds(5)) // a stuck task loses its place; safe with the fence
                 .whileLeading(leadership -> {
