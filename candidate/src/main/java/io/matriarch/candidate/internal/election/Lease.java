@@ -2,6 +2,7 @@ package io.matriarch.candidate.internal.election;
 
 import io.matriarch.candidate.EndReason;
 import io.matriarch.candidate.Leadership;
+import io.matriarch.candidate.internal.session.Requests;
 import io.matriarch.candidate.internal.session.SessionKeeper;
 import io.matriarch.candidate.internal.znode.HexIds;
 import io.matriarch.candidate.internal.znode.SequenceNumber;
@@ -194,8 +195,8 @@ final class Lease implements Leadership {
             throw new KeeperException.SessionExpiredException();
         }
         try {
-            List<OpResult> results =
-                    client.multi(Stream.concat(Stream.of(guard()), ops.stream()).toList());
+            List<OpResult> results = Requests.on(client)
+                    .multi(Stream.concat(Stream.of(guard()), ops.stream()).toList());
             return List.copyOf(results.subList(1, results.size()));
         } catch (KeeperException.NoNodeException e) {
             boolean isGuard = e.getResults() != null
