@@ -13,7 +13,7 @@
 #   will ...      as in witness.sh, like "will-tls" and "executor"; "void" is also accepted, but gets no response here
 #
 # A time is a reading of /proc/uptime in centiseconds. That clock includes a suspension of the machine, and nobody can set it.
-# The report is a line of words: "stalled" and "killed" if STOP and KILL have found a process, and "interrupted" if one was the main process.
+# The report is a line of words: "stalled" and "killed" if STOP and KILL have found a process, and "interrupted" if the main one ran.
 trap '' HUP INT QUIT TERM TSTP PIPE
 # No process that is older than elect belongs to the command. Skipping those keeps the search short on a busy host.
 look_at_owner

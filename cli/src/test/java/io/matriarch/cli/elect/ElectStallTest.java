@@ -1,6 +1,7 @@
 package io.matriarch.cli.elect;
 
 import static io.matriarch.cli.elect.ElectFixture.IDLE;
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.junit.VerifyTier;
@@ -9,6 +10,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import picocli.CommandLine;
 
 /** If only the JVM of {@code elect} stalls, its command is stopped before another instance leads. */
 @Timeout(120)
@@ -69,5 +71,21 @@ class ElectStallTest {
         only.await("^ends$");
         only.signal("CONT");
         assertThat(only.status()).isEqualTo(75);
+    }
+
+    /** With a retry, another run is due as soon as the lease has ended. */
+    @Test
+    void aScheduledRunIsStopped_andRetried() throws Exception {
+        RunningElect only = fixture.elect(
+                "trap 'echo ends; exit 0' TERM; echo runs; " + IDLE, "--cron=@yearly", "--retry-abandoned=1");
+        only.await("next scheduled time");
+        String servers = "--servers=" + fixture.ensemble().connectString();
+        await().until(() -> new CommandLine(new LeaderCommand()).execute("run", servers, ElectFixture.PATH) == 0);
+        only.await("^runs$");
+        only.signal("STOP");
+        only.await("^ends$");
+        only.signal("CONT");
+        only.await("stalled");
+        only.await("^runs$");
     }
 }

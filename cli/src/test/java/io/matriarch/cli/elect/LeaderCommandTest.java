@@ -152,7 +152,8 @@ class LeaderCommandTest {
     void noServer_isSaidAndIs2() throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             String address = "127.0.0.1:" + silent.getLocalPort();
-            assertThat(leader("--servers", address, "--timeout", "500ms", "/race")).isEqualTo(2);
+            assertThat(leader("--servers", address, "--timeout", "500ms", "/race"))
+                    .isEqualTo(2);
             assertThat(err.toString()).contains("no server of " + address + " responded within 500 ms");
         }
     }
