@@ -23,7 +23,7 @@ final class MessageListeners {
             "io.awspring.cloud.sqs.annotation.SqsHandler");
 
     private static final Set<String> INTERFACE_METHODS =
-            Set.of("onMessage", "onMessageBatch", "onShareRecord", "onStreamMessage", "received");
+            Set.of("onMessage", "onMessageBatch", "onDelivery", "onShareRecord", "onStreamMessage", "received");
 
     /** The packages of listener interfaces. An application's own interface can have a method of the same name. */
     private static final List<String> LIBRARIES = List.of(
