@@ -40,13 +40,13 @@ final class CallerCheck implements SmartLifecycle {
         }
         Set<Method> listeners = new HashSet<>();
         Set<Class<?>> others = new HashSet<>();
-        for (String name : beans.getBeanDefinitionNames()) {
+        for (String name : beans.getBeanNamesForType(Object.class, true, false)) {
             Object bean = beans.containsSingleton(name) ? beans.getSingleton(name) : null;
             if (bean != null) {
                 EntryAdvisor.guardsOf(bean).values().stream()
                         .filter(methods.containers()::manages)
                         .forEach(guarded -> listeners.add(guarded.method()));
-            } else if (!beans.getBeanDefinition(name).isAbstract()) { // a lazy or scoped bean
+            } else { // a lazy or scoped bean
                 Class<?> type = beans.getType(name, false);
                 if (type != null && !Modifier.isAbstract(type.getModifiers())) {
                     others.add(ClassUtils.getUserClass(type));

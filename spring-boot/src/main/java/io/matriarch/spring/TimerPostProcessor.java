@@ -6,31 +6,36 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.annotation.AnnotatedBeanDefinition;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.core.type.MethodMetadata;
 import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 import org.springframework.scheduling.annotation.SchedulingConfiguration;
-import org.springframework.scheduling.config.TaskManagementConfigUtils;
 import org.springframework.scheduling.support.ScheduledMethodRunnable;
 
 /** Spring's processor of {@code @Scheduled}, which also announces each call of a {@link LeaderOnly} timer as a {@link Delivery}. */
 final class TimerPostProcessor extends ScheduledAnnotationBeanPostProcessor {
-    private static final String BEAN = TaskManagementConfigUtils.SCHEDULED_ANNOTATION_PROCESSOR_BEAN_NAME;
-
-    /** Takes the place of the processor that {@code @EnableScheduling} has declared. Never enables scheduling. */
+    /** Takes the place of the processor that {@code @EnableScheduling} has declared, whose name differs between Spring 6 and 7. */
     static void install(ConfigurableListableBeanFactory beans) {
-        if (beans instanceof BeanDefinitionRegistry registry
-                && registry.containsBeanDefinition(BEAN)
-                && SchedulingConfiguration.class
-                        .getName()
-                        .equals(registry.getBeanDefinition(BEAN).getFactoryBeanName())) {
-            RootBeanDefinition definition = new RootBeanDefinition(TimerPostProcessor.class);
-            definition.setRole(BeanDefinition.ROLE_INFRASTRUCTURE);
-            registry.removeBeanDefinition(BEAN);
-            registry.registerBeanDefinition(BEAN, definition);
+        for (String name : processors(beans)) {
+            if (beans instanceof BeanDefinitionRegistry registry
+                    && registry.containsBeanDefinition(name)
+                    && isFromEnableScheduling(registry.getBeanDefinition(name))) {
+                RootBeanDefinition definition = new RootBeanDefinition(TimerPostProcessor.class);
+                definition.setRole(BeanDefinition.ROLE_INFRASTRUCTURE);
+                registry.removeBeanDefinition(name);
+                registry.registerBeanDefinition(name, definition);
+            }
         }
+    }
+
+    private static boolean isFromEnableScheduling(BeanDefinition definition) {
+        MethodMetadata factory =
+                definition instanceof AnnotatedBeanDefinition annotated ? annotated.getFactoryMethodMetadata() : null;
+        return factory != null && factory.getDeclaringClassName().equals(SchedulingConfiguration.class.getName());
     }
 
     static boolean isSchedulingEnabled(ListableBeanFactory beans) {

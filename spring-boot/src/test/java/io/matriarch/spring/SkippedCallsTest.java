@@ -21,16 +21,19 @@ import org.springframework.amqp.rabbit.annotation.RabbitListener;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.CommandLineRunner;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Scope;
 import org.springframework.context.event.EventListener;
+import org.springframework.jms.annotation.JmsListener;
 import org.springframework.jms.listener.DefaultMessageListenerContainer;
 import org.springframework.jms.listener.adapter.MessageListenerAdapter;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import org.springframework.transaction.event.TransactionalEventListener;
@@ -105,6 +108,12 @@ class SkippedCallsTest extends ApplicationFixture {
         public void work() {}
     }
 
+    static class Jms {
+        @LeaderOnly
+        @JmsListener(destination = "orders")
+        public void work(String order) {}
+    }
+
     static class RegistersItsProxy implements SchedulingConfigurer {
         @Lazy
         @Autowired
@@ -130,6 +139,7 @@ class SkippedCallsTest extends ApplicationFixture {
                 arguments(AsyncListener.class, "work()", "Remove @Async"),
                 arguments(AsyncListenerClass.class, "onMessage()", "Remove @Async"),
                 arguments(TwoBrokers.class, "work()", "one method for each"),
+                arguments(Jms.class, "Jms.work()", "@EnableJms"),
                 arguments(Timer.class, "Timer.work()", "@EnableScheduling"),
                 arguments(RegistersItsProxy.class, "work()", "@EnableScheduling"));
     }
@@ -137,22 +147,25 @@ class SkippedCallsTest extends ApplicationFixture {
     @ImportAutoConfiguration(CandidateAutoConfiguration.class)
     static class NothingEnabled {}
 
+    private SpringApplicationBuilder withoutScheduling(Class<?>... beans) {
+        return builder(NothingEnabled.class)
+                .sources(beans)
+                .properties(
+                        "matriarch.candidate.path=" + path, "matriarch.candidate.servers=" + ensemble.connectString());
+    }
+
     @ParameterizedTest
     @MethodSource("refusedBeans")
     void startupFails_withTheMethodAndTheFix(Class<?> bean, String method, String fix) {
-        assertThat(startupFailure(builder(NothingEnabled.class, bean)
-                        .properties(
-                                "matriarch.candidate.path=" + path,
-                                "matriarch.candidate.servers=" + ensemble.connectString())))
-                .contains(method, fix);
+        assertThat(startupFailure(withoutScheduling(bean))).contains(method, fix);
     }
 
     @Test
-    void unguardedTest_mayLeaveSchedulingOff() {
-        assertThat(run(builder(NothingEnabled.class, Timer.class)
-                                .properties("matriarch.candidate.path=" + path, "matriarch.candidate.unguarded=true"))
-                        .getBean(Timer.class))
-                .isNotNull();
+    void unguardedTest_mayLeaveSchedulingOff_andItStaysOff() {
+        ConfigurableApplicationContext context =
+                run(withoutScheduling(Timer.class).properties("matriarch.candidate.unguarded=true"));
+        assertThat(context.getBeansOfType(ScheduledAnnotationBeanPostProcessor.class))
+                .isEmpty();
     }
 
     @LeaderOnly
@@ -225,6 +238,15 @@ class SkippedCallsTest extends ApplicationFixture {
                 entries::asynchronous);
         assertThat(calls).allSatisfy(call -> assertThatThrownBy(call::run).isInstanceOf(NotLeaderException.class));
         assertThatThrownBy(entries::handler).hasCauseInstanceOf(NotLeaderException.class);
+        assertThat(journal.entries()).isSubsetOf("rival leads");
+    }
+
+    @Test
+    void timerOfTheApplicationsOwnProcessor_isSkipped() {
+        rival(path);
+        ConfigurableApplicationContext context =
+                run(withoutScheduling(ScheduledAnnotationBeanPostProcessor.class, Entries.class));
+        tick(context);
         assertThat(journal.entries()).isSubsetOf("rival leads");
     }
 
