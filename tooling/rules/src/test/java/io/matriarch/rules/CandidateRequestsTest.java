@@ -2,9 +2,11 @@ package io.matriarch.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.junit.VerifyTier;
 import org.junit.jupiter.api.Test;
 
 /** A request that bypassed {@code Requests} could delay lease renewals, and overtake the earlier requests of its recipe. */
+@VerifyTier
 class CandidateRequestsTest {
     @Test
     void onlyWhatLeasesDependOn_usesTheClientDirectly() {
