@@ -29,7 +29,7 @@ take_will() {
     [ $# -ge 4 ] && [ ${#2} -eq 16 ] && [ ${#3} -eq 32 ] && [ "$1" -gt 0 ] || return
     # A connect request of 45 bytes (protocol 0, last zxid 0, timeout, session, password, not read-only), followed by closeSession.
     hex=0000002d000000000000000000000000$(printf %08x "$1")${2}00000010${3}000000000800000001fffffff5
-    seconds=$(($1 / 1000 + 1))
+    timeout_seconds=$(($1 / 1000 + 1))
     shift 3
     servers=$*
     octets=
@@ -125,7 +125,7 @@ close_everywhere() {
     for server in $servers; do
         (
             tries=0
-            while [ "$tries" -lt $((4 * seconds)) ]; do
+            while [ "$tries" -lt $((4 * timeout_seconds)) ]; do
                 if close_at "$server"; then
                     echo >&4
                     break

@@ -21,7 +21,7 @@ store() {
     [ -n "$frames" ] || login=
     [ "$kind" = will ] || frames=
     eval "frames_$slot=\$frames servers_$slot=\${servers-} login_$slot=\$login"
-    [ "${seconds-0}" -le "$longest" ] || longest=$seconds
+    [ "${timeout_seconds-0}" -le "$longest" ] || longest=$timeout_seconds
 }
 
 # Succeeds if the owner has received SIGKILL, from kill -9 or the OOM killer. No thread and no exec can survive that.
@@ -153,7 +153,7 @@ start_executor() {
 carry_out_wills() {
     trap '' USR1
     [ "$longest" -gt 0 ] && await_descendants || exit 0
-    jobs= seconds=$longest
+    jobs= timeout_seconds=$longest
     start_batches
     start_executor
     [ -n "$jobs" ] || exit 0

@@ -75,7 +75,6 @@ class SecretChangeTest {
         public static void main(String[] arguments) throws InterruptedException {
             ElectionSession session = ElectionSession.builder(arguments[0])
                     .sessionTimeout(SESSION_TIMEOUT)
-                    .ownWitness()
                     .onLastWillChange(isLeft -> System.out.println(isLeft ? "will left" : "will lost"))
                     .start();
             var unused = session.candidacy(arguments[1]).start().awaitLeadership(BOUND);

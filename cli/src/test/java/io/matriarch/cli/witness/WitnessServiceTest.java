@@ -254,6 +254,7 @@ class WitnessServiceTest {
 
         public static void main(String[] args) throws Exception {
             ElectionSession.builder(args[0])
+                    .ownWitness(false)
                     .onLastWillChange(isLeft -> System.out.println(isLeft ? "will" : "no will"))
                     .onWarning(System.out::println)
                     .start();
