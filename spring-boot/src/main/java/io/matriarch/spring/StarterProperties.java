@@ -15,7 +15,6 @@ record StarterProperties(
         boolean unguarded,
         boolean joinEarly,
         boolean rejoinAfterDataLoss,
-        boolean fenceTransactions,
         @Nullable Duration abandonAfter,
         int priority,
         @DefaultValue("matriarch") Layout layout,

@@ -199,7 +199,7 @@ class PropertiesTest extends ApplicationFixture {
 
     @Test
     void everyProperty_isInTheMetadataAndInTheManual() throws IOException {
-        Set<String> bound = new TreeSet<>();
+        Set<String> bound = new TreeSet<>(Set.of(TransactionFence.PROPERTY.replace("matriarch.candidate.", "")));
         for (Class<?> type : List.of(CandidateProperties.class, StarterProperties.class, SecurityProperties.class)) {
             addProperties("", type, bound);
         }
