@@ -182,12 +182,18 @@ abstract class SqlFenceFixture extends TwoSessions {
         Paused(Transaction transaction, int account, long owner) throws InterruptedException {
             CountDownLatch written = new CountDownLatch(1);
             resources.push(resumed::countDown);
-            outcome = inThread(() -> transaction.call(connection -> {
-                assign(connection, account, owner);
-                written.countDown();
-                resumed.await();
-                return true;
-            }));
+            outcome = inThread(() -> {
+                try {
+                    return transaction.call(connection -> {
+                        assign(connection, account, owner);
+                        written.countDown();
+                        resumed.await();
+                        return true;
+                    });
+                } finally {
+                    written.countDown(); // a failure must not hang the test
+                }
+            });
             written.await();
         }
 
@@ -284,6 +290,7 @@ abstract class SqlFenceFixture extends TwoSessions {
             execute("SET DEFAULT ROLE " + role);
         }
         SqlFence withRole = new SqlFence(pool(database.url(name)));
+        withRole.createTable();
         Paused former = new Paused(withRole, new Oblivious(7), 1);
 
         withRole.run(new Oblivious(8), connection -> assign(connection, 1, 8));
