@@ -20,7 +20,7 @@ import org.apache.zookeeper.OpResult;
  * relational database, use {@link SqlFence}.
  *
  * <p>The leadership ends half a session timeout after the last confirmation was sent. The work must have stopped by three quarters of that
- * timeout. The full timing is in docs/reference/candidate.md.
+ * timeout. The full timing is in docs/reference/candidate.md. The leadership of a job's run can last longer; see docs/reference/jobs.md.
  *
  * <p>An operator bypasses the lease by deleting a leader's znode, closing its session, or skipping the wait after a restore. Only the
  * fencing token and the guard protect against that.
