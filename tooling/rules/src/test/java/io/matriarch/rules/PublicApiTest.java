@@ -22,7 +22,7 @@ class PublicApiTest {
     @Test
     void listedEntries_stillExist() {
         assertThat(api.missing(LISTED))
-                .as("removed or changed API: restore it, and deprecate it if it has a replacement")
+                .as("removed or changed API: restore it, or remove its entry and add the upgrade step to the changelog")
                 .isEmpty();
     }
 
