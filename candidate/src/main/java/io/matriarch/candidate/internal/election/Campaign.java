@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A candidate creates the parent znodes and its {@linkplain OwnZnode own znode}, and lists the candidates (CLIENT-20.1). If it is first,
  * it reads and confirms its znode, and leads ({@link Tenure}). Otherwise it watches its predecessor. After any later event it lists again.
- * It never recovers by deleting and recreating its znode, because two candidates that do so can livelock. It does so only to move behind
- * {@link ForeignZnodes}.
+ * It never recovers by deleting and recreating its znode, because two candidates that do so can livelock. The one exception is its move behind
+ * {@link ForeignZnodes}, whose owners never move in return.
  *
  * <p>A leadership expires unless it is confirmed. Its end is always reported before any effect that lets another candidate lead.
  */
