@@ -52,7 +52,7 @@ final class KillsChart {
                         + " time after kill -9 of a service&#39;s leader</text>");
         add(
                 svg,
-                "<text x='20' y='41' fill='#222'>Matriarch with its last-will option (needs a witness), compared with other libraries at their default timeouts</text>");
+                "<text x='20' y='41' fill='#222'>Matriarch with its last will (needs a witness), compared with other libraries at their default timeouts</text>");
         for (int i = 0; i <= DECADES; i++) {
             double x = x(Math.pow(10, i));
             add(svg, "<line x1='%.0f' y1='%d' x2='%.0f' y2='%d' stroke='#ddd'/>", x, TOP - 8, x, height - 26);
