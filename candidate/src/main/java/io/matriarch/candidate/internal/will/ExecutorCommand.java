@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.zookeeper.data.Stat;
 
 /**
  * Builds the shell command that runs {@link WillExecutor} in a new JVM. That JVM loads its classes from the same files as this one: the
@@ -115,8 +116,8 @@ final class ExecutorCommand {
                 || WillExecutor.class.getModule().isNamed()
                 || (own instanceof URLClassLoader && !files.isEmpty());
         files.addAll(systemPath);
-        // ZooKeeper's two jars share a package, so an application with modules may add the second with --patch-module.
-        Class<?> jute = org.apache.jute.Record.class;
+        // ZooKeeper's two jars share a package, so a modular application may patch the jar with Stat into the other.
+        Class<?> jute = Stat.class;
         if (jute.getModule().isNamed()) {
             Optional.ofNullable(jute.getProtectionDomain().getCodeSource())
                     .map(CodeSource::getLocation)

@@ -21,8 +21,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
@@ -144,8 +142,8 @@ public final class SessionCloser {
         private final long endNanos;
         private final CompletableFuture<Void> closed = new CompletableFuture<>();
 
-        /** Held during a SASL login, which takes several round trips. */
-        private final Lock login = new ReentrantLock();
+        /** Completes after the latest SASL login, which takes several round trips. Other servers wait for it. */
+        private volatile CompletableFuture<?> login = CompletableFuture.completedFuture(null);
 
         private volatile boolean isAnswered;
 
@@ -176,15 +174,15 @@ public final class SessionCloser {
         private Outcome attempt(InetSocketAddress server) {
             Outcome result = Outcome.SILENT;
             for (InetSocketAddress address : HostAddresses.of(server)) {
-                login.lock();
-                login.unlock();
+                login.join();
                 Outcome outcome = closeAt(will, address);
                 if (outcome == Outcome.REFUSED && logsIn(will)) {
-                    login.lock();
+                    CompletableFuture<Void> done = new CompletableFuture<>();
+                    login = done;
                     try {
                         closeWithClient(will, address);
                     } finally {
-                        login.unlock();
+                        done.complete(null);
                     }
                     outcome = closeAt(will, address) == Outcome.UNKNOWN ? Outcome.CLOSED : outcome;
                 }
@@ -254,18 +252,23 @@ public final class SessionCloser {
     /** Tries to close the session with ZooKeeper's client, which can log in with SASL. The client does not report whether it succeeded. */
     private void closeWithClient(LastWill will, InetSocketAddress server) {
         CountDownLatch responded = new CountDownLatch(1);
-        try (ZooKeeper client = new ZooKeeper(
-                server.getHostString() + ":" + server.getPort(),
-                will.timeoutMillis(),
-                event -> responded.countDown(),
-                will.sessionId(),
-                will.password(),
-                false,
-                new StaticHostProvider(List.of(server), name -> new InetAddress[] {server.getAddress()}),
-                ClientConfigView.forClient(access.settings()))) {
-            access.authenticate(client);
-            if (responded.await(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)) {
-                client.exists("/", false); // waits for the login
+        try {
+            ZooKeeper client = new ZooKeeper(
+                    server.getHostString() + ":" + server.getPort(),
+                    will.timeoutMillis(),
+                    event -> responded.countDown(),
+                    will.sessionId(),
+                    will.password(),
+                    false,
+                    new StaticHostProvider(List.of(server), name -> new InetAddress[] {server.getAddress()}),
+                    ClientConfigView.forClient(access.settings()));
+            try {
+                access.authenticate(client);
+                if (responded.await(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)) {
+                    client.exists("/", false); // waits for the login
+                }
+            } finally {
+                client.close();
             }
         } catch (IOException | KeeperException e) {
             // The caller checks the result.

@@ -1,6 +1,7 @@
 package io.matriarch.candidate.internal.will;
 
 import io.matriarch.candidate.ElectionSession;
+import io.matriarch.harness.process.ProcessCommand;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -33,7 +34,9 @@ public final class MortalService {
             switch (words[0]) {
                 case "open" -> sessions.put(words[1], open(words));
                 case "close" -> sessions.remove(words[1]).close();
-                default -> new ProcessBuilder(line.substring("run ".length()).split(" ", -1)).start();
+                default ->
+                    ProcessCommand.of(line.substring("run ".length()).split(" ", -1))
+                            .start();
             }
             System.out.println("done");
         }
