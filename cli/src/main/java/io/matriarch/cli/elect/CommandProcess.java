@@ -124,6 +124,11 @@ final class CommandProcess {
         return deadline.isStalled() && deadline.hasInterrupted();
     }
 
+    /** Returns whether any process of this run is alive. */
+    boolean hasProcesses() {
+        return family != null && !family.living().isEmpty();
+    }
+
     /** Sends a signal to the main process, if that is still running. {@code name} has no SIG prefix. */
     void signal(String name) {
         if (main != null && !exited.isDone()) {

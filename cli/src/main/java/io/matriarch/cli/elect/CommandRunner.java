@@ -94,6 +94,12 @@ final class CommandRunner {
         }
     }
 
+    /** Returns whether any process of the current run is alive. Does not wait for a stop that is in progress. */
+    boolean hasProcesses() {
+        CommandProcess current = running;
+        return current != null && current.hasProcesses();
+    }
+
     /** Stops the current run. Returns only when all of its processes have exited, even if the thread is interrupted. */
     synchronized void stop() {
         CommandProcess ending = running;

@@ -107,6 +107,13 @@ final class CommandSupervisor implements Consumer<CandidacyEvent> {
         }
     }
 
+    /** Called when the time to stop has passed. After a stall, the guard has already stopped the command. */
+    void overrun(Leadership leadership) {
+        if (runner != null && runner.hasProcesses()) {
+            errorOutput.accept("COMMAND is still running, although another instance may now lead");
+        }
+    }
+
     /** Returns whether load balancers should send requests to this instance during {@code leadership}. */
     boolean isServing(Leadership leadership) {
         return runner == null || !runner.isDrained(leadership);

@@ -137,7 +137,8 @@ import picocli.CommandLine.Spec;
                     + " start elect as their user, or use setpriv.",
             "%nSIGHUP kills elect while its JVM starts, before it has joined the election. The guard shell,"
                     + " which stops the command if elect cannot, needs"
-                    + " /bin/sh, and /proc or ps. It detects a stall only on Linux, and needs bash or sleep for that. Without /usr/bin/setsid, a SIGKILL to the whole process group kills"
+                    + " /bin/sh, and /proc or ps. It detects a stall only on Linux, and needs bash or sleep for"
+                    + " that. Without /usr/bin/setsid, a SIGKILL to the whole process group kills"
                     + " the guard too. If elect gets SIGKILL, a running health command is left to finish. Under an"
                     + " init process that exits with it, elect leaves no last will. After a SIGKILL, the next"
                     + " instance then leads after the session timeout.",
@@ -531,7 +532,7 @@ public final class ElectCommand implements Callable<Integer> {
                 .executor(listeners)
                 .listener(service)
                 .drain(service::drain)
-                .overrun(leadership -> complain("COMMAND is still running, although another instance may now lead"))
+                .overrun(service::overrun)
                 .start();
     }
 

@@ -43,8 +43,8 @@ class ElectStallTest {
         assertNextLeadsWithout(pids);
         first.await("^signaled$");
         first.signal("CONT");
-        first.await("stalled");
-        first.await("^runs");
+        assertThat(first.await("stalled|still running").group()).isEqualTo("stalled");
+        assertThat(first.await("^runs|still running").group()).isEqualTo("runs");
     }
 
     @Test
