@@ -146,6 +146,21 @@ class JobOutageTest extends TwoSessions {
         awaitOutcomes(JobRun.Outcome.DONE, JobRun.Outcome.DONE);
     }
 
+    @Test
+    void run_endsWhenAnInstanceOf030Joins_afterItsLease() throws Exception {
+        ScheduledJob job = far.job(PATH, nightly).start(this::work);
+        Leadership run = runOn(job);
+        isCutOff = true;
+        await().until(() -> job.leadership().isEmpty());
+        near.candidacy(PATH + "/instances").content("process 1 on old").start();
+        assertThat(run.isCurrent()).isTrue();
+
+        isCutOff = false;
+
+        awaitOutcomes(JobRun.Outcome.LEFT);
+        assertThat(run.isCurrent()).isFalse();
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"next time", "retry", "instance of 0.3.0"})
     void run_endsBeforeAnotherRunCanStart(String cause) throws Exception {

@@ -86,9 +86,10 @@ final class ReservationWait {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - seenNanos);
     }
 
+    /** After an outage, this instance may lead before the other one has reconnected. */
     private void warnIfSilent(JobRun run, long millis) {
         int timeoutMillis = session.requestedTimeoutMillis();
-        if (!hasWarned && ageMillis + sinceSeenMillis() > timeoutMillis && millis > timeoutMillis) {
+        if (!hasWarned && sinceSeenMillis() > timeoutMillis && millis > timeoutMillis) {
             hasWarned = true;
             session.warn("The run of the job at " + path + " for " + run.due() + " may have been abandoned: "
                     + run.instanceName() + " has died or cannot reach the servers. No other run starts until it ends,"
