@@ -449,8 +449,8 @@ final class JobRunner implements CandidacyBuilder.Task {
             CompletableFuture<JobRun> unrecorded = CompletableFuture.completedFuture(JobRuns.notStarted(run));
             try {
                 Optional<JobHistory.Snapshot> started = write(stored, runs);
-                RunExecutor.Execution call = executor
-                .new Execution(run, lease, planner.at(run.begun()).next());
+                RunExecutor.Execution call =
+                        executor.prepare(run, lease, planner.at(run.begun()).next());
                 if (started.isEmpty() || !start(call)) {
                     return false;
                 }

@@ -44,6 +44,11 @@ final class RunExecutor {
         this.problem = session.problems().newSlot();
     }
 
+    /** @param next the first scheduled time after the start */
+    Execution prepare(JobRun run, RunLease lease, Instant next) {
+        return new Execution(run, lease, next);
+    }
+
     /** One call of the work. */
     final class Execution {
         private final JobRun run;
@@ -63,8 +68,7 @@ final class RunExecutor {
         /** Whether the run has outlasted the leader's task. The election no longer watches it then. */
         private volatile boolean isDetached;
 
-        /** @param next the first scheduled time after the start */
-        Execution(JobRun run, RunLease lease, Instant next) {
+        private Execution(JobRun run, RunLease lease, Instant next) {
             this.run = run;
             this.lease = lease;
             this.next = next;
