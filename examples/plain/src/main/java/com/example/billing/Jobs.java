@@ -16,8 +16,6 @@ final class Jobs {
         // snippet: job
         Schedule weekdays = Schedule.cron("0 3 * * mon-fri", ZoneId.of("Europe/Berlin"));
         ScheduledJob job = session.job("/jobs/invoices", weekdays)
-                .missedRuns(ScheduledJob.MissedRuns.LAST)
-                .retryAbandoned(1)
                 .start((due, leadership) -> ledger.write("invoices", "sent for " + due, leadership.fencingToken()));
         // end snippet
         return job;
