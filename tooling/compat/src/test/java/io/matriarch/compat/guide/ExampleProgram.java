@@ -63,7 +63,12 @@ final class ExampleProgram {
         List<String> candidate = checkout.blocks(GuideScenario.CANDIDATE.page, "java");
         return switch (scenario) {
             case README, FENCING, STOPPING, SPRING_BOOT -> firstBlock();
-            case CANDIDATE, LAST_WILL -> firstBlock() + candidate.get(1);
+            case CANDIDATE -> candidate.get(0) + candidate.get(1);
+            case LAST_WILL -> {
+                // Without code before its first section, the page promises a will to any session.
+                String introduction = checkout.page(scenario.page).split("\n## ", 2)[0];
+                yield (introduction.contains("```java") ? firstBlock() : candidate.get(0)) + candidate.get(1);
+            }
             case JOBS -> candidate.get(0) + firstBlock();
             case RECIPES -> candidate.get(0) + REPEATED.formatted(firstBlock());
             case ACTIVEMQ -> LISTENER.formatted("jms.annotation.JmsListener(destination = \"orders\")");

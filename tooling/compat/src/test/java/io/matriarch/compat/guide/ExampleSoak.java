@@ -14,6 +14,9 @@ abstract class ExampleSoak {
     /** Longer than the default session timeout of 10 seconds. */
     static final Duration FAULT_TIME = Duration.ofSeconds(15);
 
+    /** A fault lasts this long after the takeover, so that work which was not stopped shows in the ledger. */
+    private static final Duration OVERLAP_TIME = Duration.ofSeconds(2);
+
     final SoakedService service;
 
     /** The faults so far. The number of a fault is its position, counted from 1. */
@@ -73,6 +76,7 @@ abstract class ExampleSoak {
                 ProcessSignal.STOP.sendTo(victim.process().pid());
                 service.gate.release();
                 awaitSuccessor(fault, victim);
+                SoakedService.letPass(OVERLAP_TIME);
                 ProcessSignal.CONT.sendTo(victim.process().pid());
             }
             case CUT_FROM_SERVERS -> cut(fault, victim, victim.toServer);
@@ -104,6 +108,7 @@ abstract class ExampleSoak {
             service.gate.release();
         }
         awaitSuccessor(fault, victim);
+        SoakedService.letPass(OVERLAP_TIME);
         service.gate.release();
         path.heal();
     }
