@@ -107,8 +107,12 @@ abstract class ExampleSoak {
         if (fault == GuideFault.CUT_FROM_DATABASE || !staysOpen) {
             service.gate.release();
         }
-        awaitSuccessor(fault, victim);
-        SoakedService.letPass(OVERLAP_TIME);
+        if (fault == GuideFault.CUT_FROM_DATABASE && !service.program.example().contains(".healthy(")) {
+            SoakedService.letPass(FAULT_TIME); // only a health check makes such a leader step down
+        } else {
+            awaitSuccessor(fault, victim);
+            SoakedService.letPass(OVERLAP_TIME);
+        }
         service.gate.release();
         path.heal();
     }

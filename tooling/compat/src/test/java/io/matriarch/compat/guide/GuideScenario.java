@@ -41,7 +41,7 @@ enum GuideScenario {
         return hasOutbox() || isSpring();
     }
 
-    /** Only the outbox examples promise to step down without their database. */
+    /** Only the outbox examples give their database to the library. */
     List<GuideFault> faults() {
         List<GuideFault> faults = new ArrayList<>(List.of(GuideFault.values()));
         faults.removeIf(fault -> (fault == GuideFault.PAUSE_BEFORE_COMMIT && !isTransactional())
