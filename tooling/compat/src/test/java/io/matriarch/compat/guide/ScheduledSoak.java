@@ -88,7 +88,8 @@ final class ScheduledSoak extends ExampleSoak {
 
     @Override
     void awaitRecovery(GuideFault fault) {
-        if (fault == GuideFault.DEPLOYMENT || fault == GuideFault.OUTAGE) {
+        // An outage interrupts a run that has a retry left, because the retry is then due.
+        if (fault == GuideFault.DEPLOYMENT || (fault == GuideFault.OUTAGE && !retries)) {
             expectHeldWrite(fault);
         }
         // A second run would start once the old sessions have expired.
