@@ -13,6 +13,10 @@ public final class PlainApp {
         }
 
         void stop() {}
+
+        void rest() throws InterruptedException {
+            Thread.sleep(500);
+        }
     }
 
     public static void main(String[] arguments) throws Exception {

@@ -42,7 +42,7 @@ final class ContinuousSoak extends ExampleSoak {
     /** Kafka decides when a consumer takes over, so the bound of a handover does not apply. */
     @Override
     void awaitSuccessor(GuideFault fault, ExampleInstance victim) {
-        String condition = "began > " + System.nanoTime() + " AND instance <> '" + victim.name() + "'";
+        String condition = "began > " + injectedNanos + " AND instance <> '" + victim.name() + "'";
         if ((fault == GuideFault.KILL || fault == GuideFault.DEPLOYMENT) && service.scenario != GuideScenario.KAFKA) {
             service.expect("a successor writes after " + fault, HANDOVER_BOUND, () -> service.tables.has(condition));
         } else {

@@ -31,7 +31,7 @@ final class ExampleProgram {
     private static final String REPEATED = """
             while (Thread.currentThread().isAlive()) {
                 %s
-                Thread.sleep(500);
+                work.rest();
             }
             """;
 

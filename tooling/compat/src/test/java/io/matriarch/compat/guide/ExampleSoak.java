@@ -22,6 +22,9 @@ abstract class ExampleSoak {
     /** The faults so far. The number of a fault is its position, counted from 1. */
     final List<GuideFault> injected = new ArrayList<>();
 
+    /** The time directly before the latest fault. */
+    long injectedNanos;
+
     ExampleSoak(SoakedService service) {
         this.service = service;
     }
@@ -51,6 +54,7 @@ abstract class ExampleSoak {
             prepare(fault);
             ExampleInstance victim = service.awaitVictim();
             service.report(fault + " hits " + victim.name());
+            injectedNanos = System.nanoTime();
             inject(fault, victim);
             awaitRecovery(fault);
         }
@@ -105,6 +109,9 @@ abstract class ExampleSoak {
         path.dropTraffic();
         boolean staysOpen = service.scenario.isTransactional() || service.scenario == GuideScenario.JOBS;
         if (fault == GuideFault.CUT_FROM_DATABASE || !staysOpen) {
+            service.gate.release();
+        } else if (service.scenario == GuideScenario.KAFKA) {
+            SoakedService.letPass(FAULT_TIME); // Kafka leaves a blocked listener its partitions for five minutes
             service.gate.release();
         }
         if (fault == GuideFault.CUT_FROM_DATABASE && !service.program.example().contains(".healthy(")) {
