@@ -366,9 +366,10 @@ abstract class TransactionFixture extends ApplicationFixture {
         transaction.accept(() -> {});
         assertThatThrownBy(() -> transaction.accept(() -> {
                     Leadership leadership = CurrentLeadership.get();
-                    catchThrowable(() -> leadership.multi(List.of(Op.delete(leadership.path(), -1))));
+                    Throwable unused =
+                            catchThrowable(() -> leadership.multi(List.of(Op.delete(leadership.path(), -1))));
                     while (leadership.isCurrent()) {
-                        catchThrowable(() -> new CountDownLatch(1).await());
+                        unused = catchThrowable(() -> new CountDownLatch(1).await());
                     }
                 }))
                 .isInstanceOf(FencedException.class);

@@ -30,7 +30,12 @@ public final class LockGrant implements AutoCloseable {
     private volatile boolean isClosed;
 
     LockGrant(Candidate candidate, Leadership leadership, Executor userThreads) {
-        this(new Holder(candidate.whenSteppedDown(), candidate::close, candidate::closeAsync), leadership, userThreads);
+        this(
+                new Holder(candidate.whenSteppedDown(), candidate::close, () -> {
+                    CompletableFuture<Void> unused = candidate.closeAsync();
+                }),
+                leadership,
+                userThreads);
     }
 
     LockGrant(Holder holder, Leadership leadership, Executor userThreads) {
