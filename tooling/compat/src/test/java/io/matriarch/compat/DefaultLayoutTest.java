@@ -66,7 +66,7 @@ class DefaultLayoutTest {
     @Test
     void leaderLatch_waitsItsTurn() throws Exception {
         Candidacy own = session.candidacy("/latch").content("own").start();
-        own.awaitLeadership(LONG).orElseThrow();
+        assertThat(own.awaitLeadership(LONG)).isPresent();
         try (LeaderLatch latch = new LeaderLatch(curator, "/latch", "curator")) {
             latch.start();
             await().until(() -> latch.getParticipants().size() == 2);

@@ -30,7 +30,7 @@ public final class ContentStore {
         this.path = path;
     }
 
-    /** @param watch passes its argument to {@code watchContent} of the session, and closes the watch */
+    /** Obtains a store. {@code watch} passes its argument to {@code watchContent} of the session, and closes the watch. */
     public static ContentStore of(Consumer<Consumer<Optional<byte[]>>> watch) {
         Receiver receiver = new Receiver();
         watch.accept(receiver);
