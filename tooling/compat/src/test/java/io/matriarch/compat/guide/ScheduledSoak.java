@@ -39,12 +39,13 @@ final class ScheduledSoak extends ExampleSoak {
         retries = service.program.example().contains(".retryAbandoned(");
     }
 
-    /** The job is first deployed on a Sunday. */
+    /** The job is first deployed on a Sunday. It has no missed times before a leader has stored it. */
     @Override
     void start() {
         service.setClock(night.toInstant());
         service.startMissingInstances();
         service.awaitParticipants();
+        service.expect("the job is stored", SoakedService.BOUND, () -> service.ensemble.exists("/jobs/invoices/since"));
     }
 
     @Override

@@ -90,6 +90,15 @@ final class SoakEnsemble implements AutoCloseable {
         }
     }
 
+    boolean exists(String path) throws IOException, InterruptedException, KeeperException {
+        ZooKeeper client = new ZooKeeper(ensemble.connectString(), 10_000, event -> {});
+        try {
+            return client.exists(path, false) != null;
+        } finally {
+            client.close();
+        }
+    }
+
     private static void addOwners(ZooKeeper client, String path, List<Long> owners)
             throws KeeperException, InterruptedException {
         Stat stat = new Stat();
