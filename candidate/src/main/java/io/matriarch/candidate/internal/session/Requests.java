@@ -47,7 +47,7 @@ public final class Requests {
     }
 
     public static Requests on(ZooKeeper client) {
-        return new Requests(client, WINDOWS.computeIfAbsent(client, key -> new RequestWindow()));
+        return new Requests(client, WINDOWS.computeIfAbsent(client, key -> new RequestWindow(System::nanoTime)));
     }
 
     /** Closes the client after the requests that are waiting. Blocks. */
@@ -212,6 +212,7 @@ public final class Requests {
         List<Op> own = List.copyOf(ops);
         window.submit(
                 bytesOf(own),
+                client.getSessionTimeout(),
                 done -> client.multi(
                         own,
                         (code, p, context, results) ->
@@ -222,7 +223,7 @@ public final class Requests {
     /** Blocks. Uses the client's blocking call, because only its exceptions carry the results. */
     public List<OpResult> multi(List<Op> ops) throws KeeperException, InterruptedException {
         CompletableFuture<Runnable> admitted = new CompletableFuture<>();
-        window.submit(bytesOf(ops), admitted::complete);
+        window.submit(bytesOf(ops), client.getSessionTimeout(), admitted::complete);
         try {
             admitted.get();
             return client.multi(ops);
@@ -248,7 +249,7 @@ public final class Requests {
     /** Validates the path first, so that the caller gets the client's IllegalArgumentException. */
     private void submit(String path, int contentBytes, Consumer<Runnable> send) {
         PathUtils.validatePath(path);
-        window.submit(contentBytes, send);
+        window.submit(contentBytes, client.getSessionTimeout(), send);
     }
 
     private static void answer(Runnable done, Runnable callback) {
