@@ -259,6 +259,7 @@ public final class MemberCache implements AutoCloseable, SessionListener {
 
     private void answered(String name, Code code, byte @Nullable [] content, @Nullable Stat stat) {
         reading.remove(name);
+        reads.received(content);
         reads.done();
         if (!names.contains(name) || code == Code.NONODE) {
             names.remove(name);

@@ -238,6 +238,7 @@ public final class TreeCache implements AutoCloseable, SessionListener {
             failed(code, "reading " + path);
             return;
         }
+        reads.received(content);
         unscanned.remove(path);
         boolean wasUnlisted = unlisted.remove(path);
         boolean isRecheck = rechecking.remove(path);
