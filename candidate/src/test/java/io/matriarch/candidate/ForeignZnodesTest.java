@@ -3,6 +3,8 @@ package io.matriarch.candidate;
 import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.candidate.internal.blocking.BlockingRequests;
+import io.matriarch.candidate.internal.session.Session;
 import io.matriarch.junit.VerifyTier;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,6 +14,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
@@ -131,6 +134,47 @@ class ForeignZnodesTest extends TwoSessions {
         FutureTask<Optional<HeldLock>> waiter = new FutureTask<>(() -> semaphore.tryAcquire(TIMEOUT));
         new Thread(waiter).start();
         awaitProblem(fix);
+        foreign.close();
+        assertThat(waiter.get()).isPresent();
+    }
+
+    @Test
+    void shortLock_isLostWithinAFewRoundTrips() throws Exception {
+        HeldLock held = session.lock("/lock").acquire();
+
+        create("/lock/" + HEX + "__lock__", CreateMode.EPHEMERAL_SEQUENTIAL);
+
+        // The session runs timers and replies in order, so a slow machine cannot let these rounds overtake the holder's
+        // watch.
+        Session internals = Internals.of(session);
+        for (int round = 0; round < 4; round++) {
+            CompletableFuture<Void> timer = new CompletableFuture<>();
+            internals.execute(() -> internals.later(TimeUnit.MILLISECONDS.toNanos(10), () -> timer.complete(null)));
+            timer.get();
+            assertThat(new BlockingRequests(internals).children("/lock")).isNotEmpty();
+        }
+        assertThat(held.isHeld()).isFalse();
+        await().until(() -> warnings.stream().anyMatch(warning -> warning.contains("LockLayout.KAZOO")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "leases/_c_x-lease-0000000000, InterProcessSemaphoreMutex",
+        HEX + ", kazoo's Semaphore",
+        "5f0c7e2e3f0c4a53a1d18c1234567890, kazoo's Semaphore"
+    })
+    void lock_yieldsUntilThePermitOfASemaphoreIsGone(String permit, String owner) throws Exception {
+        HeldLock held = session.lock("/lock").acquire();
+        create("/lock/leases", CreateMode.PERSISTENT);
+
+        create("/lock/" + permit, CreateMode.EPHEMERAL);
+
+        await().until(() -> !held.isHeld());
+        assertThat(session.lock("/lock").tryAcquire(Duration.ZERO)).isEmpty();
+        FutureTask<Optional<HeldLock>> waiter =
+                new FutureTask<>(() -> session.lock("/lock").tryAcquire(TIMEOUT));
+        new Thread(waiter).start();
+        awaitProblem(owner);
         foreign.close();
         assertThat(waiter.get()).isPresent();
     }

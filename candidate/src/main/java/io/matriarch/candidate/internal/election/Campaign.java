@@ -242,7 +242,7 @@ final class Campaign {
         @Override
         public void on(CampaignEvent.Listed event) {
             switch (event.code()) {
-                case OK -> found(Contenders.of(event.names()));
+                case OK -> found(event.names());
                 case NONODE -> missing(own::createWithParents);
                 default -> failed(event.code(), "listing " + settings.parent());
             }
@@ -419,7 +419,9 @@ final class Campaign {
         }
     }
 
-    private void found(Contenders contenders) {
+    private void found(List<String> entries) {
+        Contenders contenders = ForeignZnodes.contendersAmong(entries);
+        Optional<String> permit = ForeignZnodes.permitAmong(entries);
         if (!own.isAmong(contenders, sessionId)) {
             missing(own::create);
         } else if (intent == Intent.LEAVE || intent == Intent.RESIGN) {
@@ -433,6 +435,8 @@ final class Campaign {
             withdrawRefused(exhausted(), false, "its znode has no place in the order");
         } else if (intent == Intent.STEP_ASIDE) {
             stepAside(contenders, String.valueOf(own.name()));
+        } else if (permit.isPresent() && contenders.before(String.valueOf(own.name()), settings.blocks()) == null) {
+            position.waitFor(permit.get());
         } else {
             takePosition(contenders, String.valueOf(own.name()));
         }

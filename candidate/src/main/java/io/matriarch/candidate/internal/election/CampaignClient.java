@@ -1,7 +1,6 @@
 package io.matriarch.candidate.internal.election;
 
 import io.matriarch.candidate.internal.client.ClientFeature;
-import io.matriarch.candidate.internal.session.ChildLists;
 import io.matriarch.candidate.internal.session.Requests;
 import io.matriarch.candidate.internal.session.Session;
 import io.matriarch.candidate.internal.session.SessionKeeper;
@@ -30,7 +29,7 @@ final class CampaignClient {
     private final ContentPublisher content;
     private final List<ACL> acl;
     private final Consumer<CampaignEvent> events;
-    private final ChildLists childLists;
+    private final ForeignZnodes queue;
     private final LeaseRenewals renewals;
     private final WatchScope watches;
     private String watchedOwn = "";
@@ -40,15 +39,15 @@ final class CampaignClient {
 
     CampaignClient(
             Session session,
-            String parent,
+            CampaignSettings settings,
             ContentPublisher content,
             List<ACL> acl,
             Consumer<CampaignEvent> events,
             Runnable recheck) {
         this.keeper = session.keeper();
-        this.childLists = session.services().childLists();
+        this.queue = new ForeignZnodes(session.services().childLists(), settings);
         this.renewals = LeaseRenewals.of(session);
-        this.parent = parent;
+        this.parent = settings.parent();
         this.content = content;
         this.acl = acl;
         this.events = events;
@@ -131,9 +130,8 @@ final class CampaignClient {
         isWaiting = false;
         ZooKeeper client = keeper.client();
         AtomicInteger synced = effect.isAfterSync() ? sync(client) : new AtomicInteger(OK);
-        childLists.listCandidates(
+        queue.list(
                 client,
-                parent,
                 null,
                 (code, names) -> deliver(
                         client,

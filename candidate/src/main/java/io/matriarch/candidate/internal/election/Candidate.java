@@ -105,7 +105,7 @@ public final class Candidate implements AutoCloseable {
         rivals = options.rivals(session, settings);
         isPathPrivate = options.isPathPrivate();
         campaign = new Campaign(settings, UUID::randomUUID, SuspendAwareClock::now);
-        client = options.client(session, publisher, this::handle, this::recheck);
+        client = options.client(session, settings, publisher, this::handle, this::recheck);
     }
 
     /** Returns the current leadership, or empty if this candidate does not lead or its lease has expired. */

@@ -223,9 +223,13 @@ public final class CandidateOptions {
 
     /** Creates the client that sends a campaign's requests and passes the replies to {@code events}. */
     CampaignClient client(
-            Session session, ContentPublisher publisher, Consumer<CampaignEvent> events, Runnable recheck) {
+            Session session,
+            CampaignSettings settings,
+            ContentPublisher publisher,
+            Consumer<CampaignEvent> events,
+            Runnable recheck) {
         List<ACL> own = acl;
-        return new CampaignClient(session, path, publisher, own == null ? session.acl() : own, events, recheck);
+        return new CampaignClient(session, settings, publisher, own == null ? session.acl() : own, events, recheck);
     }
 
     CampaignSettings settings(Session session, boolean isSessionOwn) {

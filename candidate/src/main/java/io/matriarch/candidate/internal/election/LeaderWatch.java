@@ -11,11 +11,13 @@ import org.apache.zookeeper.ZooKeeper;
 
 /** Reports the lists of {@link Rivals} during one leadership, with a pause after each list. Used on the session's thread. */
 final class LeaderWatch {
-    /** A shorter leadership, like that of most locks, costs no request. */
-    private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /** A shorter leadership costs no request. It would be over before the leader could react to a rival. */
+    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
-    /** Extends the pause after a long list, so that a leader reads at most 100 names a second. */
-    private static final long PAUSE_PER_NAME_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+    /** Extends the pause after a long list, so that a leader reads at most 1,000 names a second. */
+    private static final long PAUSE_PER_NAME_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+
+    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final Session session;
     private final Rivals rivals;
@@ -64,6 +66,6 @@ final class LeaderWatch {
             listener.accept(names);
         }
         isDue |= ResultCodes.isLoss(code);
-        pause(Math.max(PAUSE_NANOS, names.size() * PAUSE_PER_NAME_NANOS));
+        pause(code == Code.OK ? Math.max(PAUSE_NANOS, names.size() * PAUSE_PER_NAME_NANOS) : RETRY_NANOS);
     }
 }

@@ -47,11 +47,7 @@ final class QueuePosition {
         String predecessor = contenders.before(name, settings.blocks());
         String preferred = settings.goal() == CampaignGoal.LEAD ? contenders.preferredTo(settings.priority()) : null;
         if (predecessor != null) {
-            tenure.end(EndReason.ZNODE_LOST, "another candidate is ahead of this one");
-            String path = pathOf(predecessor);
-            watchedPath = path;
-            outbox.request(generation -> new CampaignEffect.ReadPredecessor(generation, path));
-            tenure.becomeIneligible();
+            waitFor(pathOf(predecessor));
             if (settings.goal() == CampaignGoal.LEAD && predecessor.equals(contenders.first())) {
                 tenure.prepare(now, pathOf(name), timeoutMillis);
             }
@@ -70,6 +66,14 @@ final class QueuePosition {
                 tenure.confirm(now, path, timeoutMillis);
             }
         }
+    }
+
+    /** Does not lead while the znode {@code path} exists. */
+    void waitFor(String path) {
+        tenure.end(EndReason.ZNODE_LOST, "another candidate is ahead of this one");
+        watchedPath = path;
+        outbox.request(generation -> new CampaignEffect.ReadPredecessor(generation, path));
+        tenure.becomeIneligible();
     }
 
     /** Steps down so that {@code successor} leads next. Returns false, and does nothing, unless it is behind {@code name}. */

@@ -8,6 +8,7 @@ import io.matriarch.candidate.internal.session.ChildLists;
 import io.matriarch.candidate.internal.session.ContenderFilter;
 import io.matriarch.candidate.internal.session.Problems;
 import io.matriarch.candidate.internal.session.Requests;
+import io.matriarch.candidate.internal.session.SemaphorePermits;
 import io.matriarch.candidate.internal.session.Session;
 import io.matriarch.candidate.internal.session.WatchScope;
 import io.matriarch.candidate.internal.znode.Contenders;
@@ -18,7 +19,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
@@ -32,9 +32,6 @@ import org.jspecify.annotations.Nullable;
  * one sees the other. A holder therefore yields only to clients that do not look: Curator, kazoo and release 0.3.0. Thread-safe.
  */
 final class ForeignPermits implements Rivals {
-    /** kazoo's permits are ephemeral children of the semaphore's path. */
-    private static final Pattern KAZOO_PERMIT = Pattern.compile("[0-9a-f]{32}");
-
     /** The queue and the permits. */
     private static final int OWN_CHILDREN = 2;
 
@@ -76,7 +73,7 @@ final class ForeignPermits implements Rivals {
         ContenderFilter.ephemerals(
                 client,
                 root,
-                children.stream().filter(KAZOO_PERMIT.asMatchPredicate()).toList(),
+                children.stream().filter(SemaphorePermits::isKazooName).toList(),
                 (code, found) -> then.accept(
                         code, Stream.concat(permits.stream(), found.stream()).toList()));
     }
@@ -90,7 +87,7 @@ final class ForeignPermits implements Rivals {
     }
 
     private String describe(String permit) {
-        if (KAZOO_PERMIT.matcher(permit).matches()) {
+        if (SemaphorePermits.isKazooName(permit)) {
             return Rivals.message(root, "of kazoo's Semaphore", "use another path");
         }
         return other.equals(PermitLayout.CURATOR)

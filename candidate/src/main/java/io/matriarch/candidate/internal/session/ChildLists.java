@@ -11,6 +11,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooKeeper;
@@ -71,6 +72,19 @@ public final class ChildLists {
     public void listCandidates(
             ZooKeeper client, String path, @Nullable WatchScope scope, BiConsumer<Code, List<String>> then) {
         new Listing(client, path, scope, ContenderFilter.before(client, path, then)).start(scope == null);
+    }
+
+    /** As {@link #listCandidates}, but returns the paths of the {@link SemaphorePermits} as well. */
+    public void listLock(
+            ZooKeeper client, String path, @Nullable WatchScope scope, BiConsumer<Code, List<String>> then) {
+        BiConsumer<Code, List<String>> listed =
+                (code, children) -> SemaphorePermits.find(this, client, path, scope, children, (outcome, permits) -> {
+                    List<String> all =
+                            Stream.concat(children.stream(), permits.stream()).toList();
+                    ContenderFilter.before(client, path, then)
+                            .accept(code == Code.OK ? outcome : code, outcome == Code.OK ? all : List.of());
+                });
+        new Listing(client, path, scope, listed).start(scope == null);
     }
 
     /** For a caller that has just read the number of children. */

@@ -23,12 +23,14 @@ import org.apache.zookeeper.data.Stat;
 public final class ContenderFilter {
     private ContenderFilter() {}
 
-    /** Wraps the callback of a list of {@code parent}. Names without a sequence number are passed on. */
+    /** Wraps the callback of a list of {@code parent}. Names without a sequence number, and permits, are passed on. */
     static BiConsumer<Code, List<String>> before(ZooKeeper client, String parent, BiConsumer<Code, List<String>> then) {
         return (code, names) -> {
             List<String> unknown = new ArrayList<>();
             for (String name : names) {
-                if (ZnodeNaming.of(name).isEmpty() && SequenceNumber.of(name) != SequenceNumber.NONE) {
+                if (!SemaphorePermits.isPermit(name)
+                        && ZnodeNaming.of(name).isEmpty()
+                        && SequenceNumber.of(name) != SequenceNumber.NONE) {
                     unknown.add(name);
                 }
             }
