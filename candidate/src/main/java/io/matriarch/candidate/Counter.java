@@ -7,7 +7,7 @@ import io.matriarch.candidate.internal.counter.SharedCounter;
  * counter. Each addition is applied exactly once, even if its reply is lost or the session expires. Thread-safe.
  *
  * <p>If a restore sets the counter back or its znode is lost, a session that has used it warns and advances it to the last value that it
- * has seen. A subtree restore is an ordinary write, which sessions accept.
+ * has seen. A subtree restore that overwrites the znode cannot be told from an addition by Curator. Sessions accept it, and warn once.
  */
 public final class Counter {
     private final SharedCounter counter;

@@ -91,6 +91,28 @@ class CounterTest extends TwoSessions {
         }
     }
 
+    @Test
+    void plainWriteThatSetsTheCounterBack_isKeptAndReported_unlikeANegativeAddition() throws Exception {
+        BlockingQueue<String> warnings = new LinkedBlockingQueue<>();
+        try (ElectionSession session = ElectionSession.builder(server.address())
+                .onWarning(warnings::add)
+                .start()) {
+            Counter counter = session.counter("/counts/f");
+            counter.add(50);
+            counter.add(50);
+            two.counter("/counts/f").add(-30);
+            assertThat(counter.add(7)).isEqualTo(77);
+
+            byte[] restored = ByteBuffer.allocate(Long.BYTES).putLong(33).array();
+            new BlockingRequests(Internals.of(two))
+                    .multi(List.of(Op.setData("/counts/f", restored, -1)))
+                    .isOk();
+
+            assertThat(counter.add(1)).isEqualTo(34);
+            assertThat(warnings.poll(20, TimeUnit.SECONDS)).contains("/counts/f", "77", "33", "restore");
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {1, -1})
     void counterThatLosesItsData_repeatsNoValueInASession(int sign) throws Exception {

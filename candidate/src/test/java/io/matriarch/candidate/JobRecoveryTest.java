@@ -301,6 +301,23 @@ class JobRecoveryTest extends TwoSessions {
     }
 
     @Test
+    void subtreeRestoreUnderALeader_isReported_andNoRunIsRepeated() throws Exception {
+        ScheduledJob job = runOnce(dailyAt(3, session));
+        List<Op> restore = backup();
+        now = hour(24 + 3);
+        assertThat(nextRun()).isEqualTo(now);
+        awaitOutcomes(job, JobRun.Outcome.DONE, JobRun.Outcome.DONE);
+
+        operator.multi(restore);
+
+        now = hour(48 + 3);
+        assertThat(nextRun()).isEqualTo(now);
+        awaitWarning(PATH, "restore");
+        awaitOutcomes(job, JobRun.Outcome.DONE, JobRun.Outcome.DONE, JobRun.Outcome.DONE);
+        assertThat(runs).isEmpty();
+    }
+
+    @Test
     void historyThatWentBack_isCompletedByAnInstanceThatOnlyWaited() throws Exception {
         ScheduledJob first = runOnce(dailyAt(3, one));
         List<Op> restore = backup();

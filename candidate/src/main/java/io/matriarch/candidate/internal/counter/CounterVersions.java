@@ -1,8 +1,10 @@
 package io.matriarch.candidate.internal.counter;
 
 import io.matriarch.candidate.internal.session.Session;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
@@ -13,18 +15,24 @@ final class CounterVersions {
     /** The least recently used path comes first. */
     private final Map<String, Version> latest = new LinkedHashMap<>(16, 0.75f, true);
 
+    /** The paths in {@link #latest} for which a plain write has been reported. */
+    private final Set<String> reported = new HashSet<>();
+
     /**
      * One version of one incarnation of a znode.
      *
+     * @param plainWrites grows with each write that had no receipt. Only differences matter
      * @param isFalling whether the last change that this session has seen lowered the value
      */
-    record Version(long czxid, int number, long value, boolean isFalling) {
+    record Version(long czxid, int number, int plainWrites, long value, boolean isFalling) {
         static Version of(Stat stat, long value) {
-            return new Version(stat.getCzxid(), stat.getVersion(), value, false);
+            // The cversion counts created and deleted children, so adding those that remain counts each receipt twice.
+            int plainWrites = 2 * stat.getVersion() - stat.getCversion() - stat.getNumChildren();
+            return new Version(stat.getCzxid(), stat.getVersion(), plainWrites, value, false);
         }
 
         Version next(long nextValue) {
-            return new Version(czxid, number + 1, nextValue, nextValue < value);
+            return new Version(czxid, number + 1, plainWrites, nextValue, nextValue < value);
         }
 
         boolean follows(Version earlier) {
@@ -38,7 +46,11 @@ final class CounterVersions {
 
         private Version after(Version earlier) {
             return new Version(
-                    czxid, number, value, value == earlier.value ? earlier.isFalling : value < earlier.value);
+                    czxid,
+                    number,
+                    plainWrites,
+                    value,
+                    value == earlier.value ? earlier.isFalling : value < earlier.value);
         }
     }
 
@@ -54,8 +66,15 @@ final class CounterVersions {
     synchronized void remember(String path, Version version) {
         latest.merge(path, version, (known, seen) -> seen.follows(known) ? seen.after(known) : known);
         if (latest.size() > REMEMBERED_PATHS) {
-            latest.remove(latest.keySet().iterator().next());
+            String oldest = latest.keySet().iterator().next();
+            latest.remove(oldest);
+            reported.remove(oldest);
         }
+    }
+
+    /** Returns true the first time that a plain write has set the counter back. Curator's negative additions are such writes too. */
+    synchronized boolean isFirstSetback(String path, Version known, Version found) {
+        return found.plainWrites - known.plainWrites > 0 && known.isAheadOf(found.value) && reported.add(path);
     }
 
     /** Continues with a version that does not follow the known one, unless another thread has done so. */

@@ -72,7 +72,7 @@ public final class SharedCounter {
             CounterVersions.Version known = versions.latest(path); // before the read, which then cannot be older
             BlockingRequests.Znode znode = calls.read(path).orElse(null);
             if (known == null || (znode != null && versionOf(znode).follows(known))) {
-                Optional.ofNullable(znode).ifPresent(found -> versions.remember(path, versionOf(found)));
+                Optional.ofNullable(znode).ifPresent(found -> accept(known, versionOf(found)));
                 return Optional.ofNullable(znode);
             }
             try {
@@ -81,6 +81,16 @@ public final class SharedCounter {
                 return Optional.ofNullable(znode); // a client that may only read hands out no numbers
             }
         }
+    }
+
+    /** A subtree restore sends the same request as a negative addition by Curator, so undoing it could lose an addition. */
+    private void accept(CounterVersions.@Nullable Version known, CounterVersions.Version found) {
+        if (known != null && versions.isFirstSetback(path, known, found)) {
+            session.warn("Another client has set the counter at " + path + " back from " + known.value() + " to "
+                    + found.value() + ", as a subtree restore or Curator does. The numbers in between may be returned"
+                    + " again. If they are IDs, add " + (known.value() - found.value()) + " to the counter.");
+        }
+        versions.remember(path, found);
     }
 
     private void recover(CounterVersions.Version known, BlockingRequests.@Nullable Znode znode)
