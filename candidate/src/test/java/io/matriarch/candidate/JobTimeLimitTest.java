@@ -96,6 +96,9 @@ class JobTimeLimitTest extends TwoSessions {
 
         assertThat(overrun.get()).isSameAs(stuck);
         assertThat(session.problems()).extracting(Problem::cause).contains(Problem.Cause.OVERRUN);
+        assertThat(session.problems())
+                .as("advice that also applies to the starter and to elect")
+                .allSatisfy(problem -> assertThat(problem.message()).contains("restart this process"));
         assertThat(started.take().sessionId()).isNotEqualTo(stuck.sessionId());
         released.complete(null);
         await().until(() -> session.problems().isEmpty());

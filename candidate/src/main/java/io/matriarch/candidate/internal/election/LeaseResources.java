@@ -11,6 +11,11 @@ import org.jspecify.annotations.Nullable;
 
 /** The resources that are closed when one leadership ends. Thread-safe. */
 public final class LeaseResources {
+    /** The advice for work that does not stop. It names no method, because users of the starter and of {@code elect} read it too. */
+    public static final String STUCK_ADVICE =
+            "If the work does not stop, restart this process, and give its blocking I/O a timeout."
+                    + " See \"Stopping the leader's work\" in the manual.";
+
     private final Set<Entry> open = new LinkedHashSet<>();
 
     /** Null until the leadership has ended. */

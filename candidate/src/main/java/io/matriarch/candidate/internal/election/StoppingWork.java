@@ -129,8 +129,7 @@ final class StoppingWork {
         new SerialExecutor(session.userThreads()).execute(() -> overrun.accept(lease));
         listener.runIfStalled();
         String outcome = abandonAfter == null
-                ? "No other candidate can lead until it returns or this session ends. Register blocking I/O with closeOnEnd(...),"
-                        + " give up the place with abandonAfter(...), or stop the process in overrun(...)."
+                ? "No other candidate can lead until it returns or this session ends. " + LeaseResources.STUCK_ADVICE
                 : "Another candidate leads " + abandonAfter.toMillis()
                         + " ms after that end, and this one stays out of the election until the work has stopped.";
         String what = "The leadership of " + candidate.path() + " has ended, but " + why + ". " + outcome;

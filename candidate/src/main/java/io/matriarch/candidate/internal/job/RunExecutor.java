@@ -6,6 +6,7 @@ import io.matriarch.candidate.Problem;
 import io.matriarch.candidate.internal.blocking.TimeLimit;
 import io.matriarch.candidate.internal.concurrent.Deadline;
 import io.matriarch.candidate.internal.concurrent.SerialExecutor;
+import io.matriarch.candidate.internal.election.LeaseResources;
 import io.matriarch.candidate.internal.session.Problems;
 import io.matriarch.candidate.internal.session.Session;
 import java.lang.System.Logger.Level;
@@ -170,8 +171,7 @@ final class RunExecutor {
             if (outcome.isDone()) {
                 return;
             }
-            String what = subject() + " has ignored its interrupt, and blocks the job. Register blocking I/O with"
-                    + " closeOnEnd(...), give up the job with abandonAfter(...), or stop the process in overrun(...).";
+            String what = subject() + " has ignored its interrupt, and blocks the job. " + LeaseResources.STUCK_ADVICE;
             problem.set(new Problem(Problem.Cause.OVERRUN, what));
             CompletableFuture<Void> unused = outcome.thenRun(problem::clear);
             session.warn(what);
