@@ -23,7 +23,10 @@ public record Problem(Cause cause, String message) {
         DATA_LOST,
         /** A request keeps failing for another reason, or the servers are too slow to renew a lease. */
         FAILING,
-        /** The work of a former leader has not stopped. It blocks its election, or keeps this instance out of it. */
+        /**
+         * The work of a former leader has not stopped. It blocks its election, or keeps this instance out of it. Also a job's run whose
+         * instance has died or is cut off, for as long as that run blocks the job.
+         */
         OVERRUN
     }
 

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.candidate.internal.blocking.BlockingRequests;
+import io.matriarch.harness.ensemble.Background;
 import io.matriarch.harness.proxy.ClientProxy;
 import io.matriarch.junit.VerifyTier;
 import java.time.Duration;
@@ -123,12 +124,37 @@ class JobOutageTest extends TwoSessions {
         assertThat(run.remaining()).isGreaterThan(Duration.ofHours(23));
         assertThat(run.timeToStop()).isLessThan(Duration.between(Instant.now(), tomorrow));
         awaitDoubt();
+        assertThat(near.problems()).singleElement().satisfies(problem -> assertThat(problem.message())
+                .contains(PATH + "/reserved"));
         assertThat(closed).isNotDone();
         assertThat(started).isEmpty();
         resource.cancel();
         mayEnd.countDown();
         isCutOff = false;
         awaitOutcomes(JobRun.Outcome.DONE, JobRun.Outcome.DONE);
+        assertThat(near.problems()).isEmpty();
+    }
+
+    @Test
+    void runOfAClosingJob_givesUpItsReservation_andEndsBeforeTheNextRun() throws Exception {
+        ScheduledJob first = far.job(PATH, nightly).start(this::work);
+        Leadership run = runOn(first);
+        joinAsSecond(near.job(PATH, nightly)).runNow();
+
+        CompletableFuture<Void> closed = Background.run(() -> first.close(Duration.ofHours(1)));
+        await().untilAsserted(() -> assertThat(reservedMillis()).isLessThan(2 * SESSION_TIMEOUT.toMillis()));
+        assertThat(run.isCurrent()).isTrue();
+        isCutOff = true;
+
+        assertThat(started.take().fencingToken()).isGreaterThan(run.fencingToken());
+        assertThat(run.timeToStop()).isZero();
+        isCutOff = false;
+        closed.join();
+    }
+
+    private long reservedMillis() throws Exception {
+        return Long.parseLong(
+                requests().read(PATH + "/reserved").orElseThrow().text().split(" ", -1)[2]);
     }
 
     @Test

@@ -48,9 +48,9 @@ final class JobRequests {
 
     private ControlResult follow(RequestZnode request, Stage submitted, RunHistory earlier)
             throws KeeperException, InterruptedException {
-        String status = earlier.inProgress().isPresent()
-                ? "Waiting for the run in progress to end."
-                : "Waiting for the leader to accept the request.";
+        String status = earlier.inProgress()
+                .map(run -> "Waiting for another run to end. " + run)
+                .orElse("Waiting for the leader to accept the request.");
         // The request stays valid for a new leader.
         Stage stage = submitted == Stage.STORED ? request.awaitAcceptance(() -> false, status) : submitted;
         if (stage == Stage.WITHDRAWN) {
@@ -58,10 +58,11 @@ final class JobRequests {
         }
         Set<Instant> known = earlier.runs().stream().map(JobRun::due).collect(Collectors.toSet());
         do {
-            for (JobRun run : session.history(job).runs()) {
+            RunHistory history = session.history(job);
+            for (JobRun run : history.runs()) {
                 if (run.isManual() && !known.contains(run.due())) {
                     String ended =
-                            run.outcome() == JobRun.Outcome.RUNNING ? "" : " Outcome: " + RunHistory.outcome(run) + ".";
+                            run.outcome() == JobRun.Outcome.RUNNING ? "" : " Outcome: " + history.outcome(run) + ".";
                     return session.result(
                             Outcome.DONE,
                             "A manual run of " + job.path() + " started in " + run.instanceName() + "." + ended);

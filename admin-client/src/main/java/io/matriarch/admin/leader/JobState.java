@@ -19,10 +19,11 @@ import org.jspecify.annotations.Nullable;
 public record JobState(String path, @Nullable Instant pausedSince) {
     static final String INSTANCES = "instances";
     static final String RUNS = "runs";
+    static final String SINCE = "since";
 
     /** Whether these are the children of a job. Its election is missing while no instance runs, and an operator may delete its runs. */
     static boolean isJob(List<String> children) {
-        return children.contains("since")
+        return children.contains(SINCE)
                 && (children.contains(RUNS) || children.contains(INSTANCES))
                 && Contenders.of(children).first() == null;
     }

@@ -3,9 +3,11 @@ package io.matriarch.admin.leader;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.matriarch.candidate.JobRun;
 import io.matriarch.candidate.internal.job.JobRuns;
+import io.matriarch.candidate.internal.job.SilentRun;
 import io.matriarch.candidate.internal.znode.ResultCodes;
 import io.matriarch.wire.ZnodePath;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,15 +17,20 @@ import java.util.OptionalInt;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The recorded runs of a job.
  *
  * @param runs oldest first
+ * @param silent the run that blocks the job although its instance is dead or cut off, or null
  * @param problem why the runs cannot be read, or null
  */
-public record RunHistory(List<JobRun> runs, @Nullable String problem) {
+public record RunHistory(
+        List<JobRun> runs,
+        @Nullable SilentRun silent,
+        @Nullable String problem) {
     /** Includes the outcomes that former leaders have reported and that no leader has merged yet. */
     public static RunHistory read(ZooKeeper client, JobState job, @Nullable Watcher watcher)
             throws KeeperException, InterruptedException {
@@ -42,13 +49,37 @@ public record RunHistory(List<JobRun> runs, @Nullable String problem) {
                             .findFirst()
                             .orElse(run))
                     .toList();
-            return new RunHistory(runs, null);
+            return new RunHistory(runs, silentRun(client, job.path(), runs, watcher), null);
         } catch (KeeperException.NoNodeException e) {
-            return new RunHistory(List.of(), null);
+            return new RunHistory(List.of(), null, null);
         } catch (KeeperException.NoAuthException e) {
-            return new RunHistory(List.of(), "Cannot read " + path + ": " + ResultCodes.text(e.code()) + ".");
+            return new RunHistory(List.of(), null, "Cannot read " + path + ": " + ResultCodes.text(e.code()) + ".");
         } catch (IllegalStateException e) {
-            return new RunHistory(List.of(), e.getMessage());
+            return new RunHistory(List.of(), null, e.getMessage());
+        }
+    }
+
+    /** A run is silent if the job has no instances, or if a waiting leader has written {@code since} after the last renewal. */
+    private static @Nullable SilentRun silentRun(
+            ZooKeeper client, String job, List<JobRun> runs, @Nullable Watcher watcher)
+            throws KeeperException, InterruptedException {
+        if (runs.stream().noneMatch(run -> run.outcome() == JobRun.Outcome.RUNNING)) {
+            return null;
+        }
+        try {
+            Stat since = client.exists(ZnodePath.childOf(job, JobState.SINCE), watcher);
+            Stat instances = client.exists(ZnodePath.childOf(job, JobState.INSTANCES), false);
+            Stat renewed = new Stat();
+            byte[] data = client.getData(SilentRun.reservationPathOf(job), false, renewed);
+            boolean isSilent = instances == null
+                    || instances.getNumChildren() == 0
+                    || (since != null && since.getMzxid() > renewed.getMzxid());
+            String text = data == null ? "" : new String(data, StandardCharsets.UTF_8);
+            return SilentRun.of(job, runs, text, Instant.ofEpochMilli(renewed.getMtime()))
+                    .filter(run -> isSilent && run.until().isAfter(Instant.now()))
+                    .orElse(null);
+        } catch (KeeperException.NoNodeException | KeeperException.NoAuthException e) {
+            return null;
         }
     }
 
@@ -67,6 +98,9 @@ public record RunHistory(List<JobRun> runs, @Nullable String problem) {
 
     /** Returns a sentence about the run in progress. */
     Optional<String> inProgress() {
+        if (silent != null) {
+            return Optional.of(silent.message());
+        }
         return runs.stream()
                 .filter(run -> run.outcome() == JobRun.Outcome.RUNNING)
                 .reduce((earlier, later) -> later)
@@ -92,7 +126,10 @@ public record RunHistory(List<JobRun> runs, @Nullable String problem) {
         return run.outcome() == JobRun.Outcome.DONE || run.outcome() == JobRun.Outcome.FAILED;
     }
 
-    public static String outcome(JobRun run) {
+    public String outcome(JobRun run) {
+        if (silent != null && silent.run().equals(run)) {
+            return "unknown";
+        }
         if (run.hasTimedOut()) {
             return "timed out";
         }

@@ -1,6 +1,7 @@
 package io.matriarch.admin.leader;
 
 import static io.matriarch.harness.await.Await.await;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -232,6 +233,20 @@ class LeaderControlTest {
         check(control(1).run(), Outcome.WITHDRAWN, "in progress");
         check(control(1).resume(), Outcome.DONE, "continues");
         check(control(1).resume(), Outcome.DONE, "not paused");
+    }
+
+    @Test
+    void run_namesTheReservationOfASilentInstance() throws Exception {
+        create("/since", "/runs", "/reserved");
+        String run = "2020-01-01T00:00:00Z 2020-01-01T00:00:01Z ";
+        client.setData(path + "/runs", (run + "0 running process 1 on lost\n").getBytes(UTF_8), -1);
+        client.setData(path + "/reserved", (run + "86400000 0 -").getBytes(UTF_8), -1);
+        startJob();
+        await().until(() -> client.exists(path + "/since", false).getVersion() > 0);
+        check(control(1).run(), Outcome.WITHDRAWN, "process 1 on lost", "delete " + path + "/reserved");
+
+        client.delete(path + "/reserved", -1);
+        check(control(LONG_MILLIS).run(), Outcome.DONE, "manual run");
     }
 
     @Test

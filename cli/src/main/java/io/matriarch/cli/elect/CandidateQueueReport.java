@@ -76,7 +76,7 @@ final class CandidateQueueReport {
         }
         RunHistory history = view.history();
         if (history != null) {
-            JobRunsReport.print(history.runs(), out);
+            JobRunsReport.print(history, out);
         }
         if (below != null) {
             below.print(out);

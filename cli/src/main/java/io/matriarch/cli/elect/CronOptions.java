@@ -1,14 +1,18 @@
 package io.matriarch.cli.elect;
 
+import io.matriarch.candidate.ContentWatch;
 import io.matriarch.candidate.ElectionSession;
 import io.matriarch.candidate.Schedule;
 import io.matriarch.candidate.ScheduledJob;
 import io.matriarch.cli.option.TimeSpan;
+import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -69,6 +73,25 @@ final class CronOptions {
         } catch (DateTimeException e) {
             throw new IllegalArgumentException(
                     "Invalid --time-zone '" + zone + "': expected a name such as UTC or Europe/Berlin.", e);
+        }
+    }
+
+    /** Passes on the schedule in the job's zone. Without {@code --time-zone}, that is known once a leader has stored it. */
+    void followSchedule(Schedule own, ElectionSession session, String path, Consumer<Schedule> listener) {
+        if (zone != null) {
+            listener.accept(own);
+            return;
+        }
+        ContentWatch unused = session.watchContent(
+                path + "/zone", content -> content.flatMap(this::inStoredZone).ifPresent(listener));
+    }
+
+    private Optional<Schedule> inStoredZone(byte[] content) {
+        try {
+            ZoneId stored = ZoneId.of(new String(content, StandardCharsets.UTF_8).strip());
+            return Optional.of(Schedule.cron(Objects.requireNonNull(expression), stored));
+        } catch (DateTimeException | IllegalArgumentException e) {
+            return Optional.empty(); // the leader reports it
         }
     }
 

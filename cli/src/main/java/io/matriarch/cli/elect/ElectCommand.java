@@ -21,6 +21,7 @@ import io.matriarch.testkit.TestEnsemble;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -443,11 +444,7 @@ public final class ElectCommand implements Callable<Integer> {
         ScheduledJob job = new CronWork(prepared, runs, this::say, this::complain).start(cron.job(session, path));
         // The command is stopped by then, so an unreachable server need not delay the exit.
         opened.push(() -> {
-            boolean isClosed = CompletableFuture.runAsync(() -> job.close(RECORDING_TIME), task -> {
-                        Thread closer = new Thread(task, "matriarch-job-close");
-                        closer.setDaemon(true);
-                        closer.start();
-                    })
+            boolean isClosed = closeAsync(job, RECORDING_TIME)
                     .thenApply(nothing -> true)
                     .completeOnTimeout(false, CommandSupervisor.RECONNECTION_SECONDS, TimeUnit.SECONDS)
                     .join();
@@ -457,8 +454,21 @@ public final class ElectCommand implements Callable<Integer> {
             }
         });
         opened.push(prepared::close);
-        say("the next scheduled time is " + schedule.next(Instant.now()));
+        // Runs first. A job that is being closed shortens its reservation, in case this process is killed.
+        opened.push(() -> {
+            CompletableFuture<Void> unused = closeAsync(job, ChronoUnit.FOREVER.getDuration());
+        });
+        cron.followSchedule(
+                schedule, session, path, known -> say("the next scheduled time is " + known.next(Instant.now())));
         return status;
+    }
+
+    private static CompletableFuture<Void> closeAsync(ScheduledJob job, Duration timeout) {
+        return CompletableFuture.runAsync(() -> job.close(timeout), task -> {
+            Thread closer = new Thread(task, "matriarch-job-close");
+            closer.setDaemon(true);
+            closer.start();
+        });
     }
 
     /** Call it before joining, so that a port conflict cannot cause an unnecessary leader change. */

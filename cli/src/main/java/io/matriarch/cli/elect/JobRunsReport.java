@@ -2,6 +2,7 @@ package io.matriarch.cli.elect;
 
 import io.matriarch.admin.leader.RunHistory;
 import io.matriarch.candidate.JobRun;
+import io.matriarch.candidate.internal.job.SilentRun;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -15,7 +16,8 @@ final class JobRunsReport {
     private JobRunsReport() {}
 
     /** Prints the last runs, oldest first. */
-    static void print(List<JobRun> runs, PrintWriter out) {
+    static void print(RunHistory history, PrintWriter out) {
+        List<JobRun> runs = history.runs();
         if (runs.isEmpty()) {
             out.println("  no runs yet");
             return;
@@ -29,9 +31,13 @@ final class JobRunsReport {
                     RunHistory.hasEnded(run)
                             ? String.format(Locale.ROOT, "%.1f s", run.took().toMillis() / 1e3)
                             : "",
-                    RunHistory.outcome(run),
+                    history.outcome(run),
                     run.exitCode().isPresent() ? Integer.toString(run.exitCode().getAsInt()) : "",
                     CandidateDataText.text(run.instanceName().getBytes(StandardCharsets.UTF_8)));
+        }
+        SilentRun silent = history.silent();
+        if (silent != null) {
+            out.println("  " + CandidateDataText.text(silent.message().getBytes(StandardCharsets.UTF_8)));
         }
     }
 }

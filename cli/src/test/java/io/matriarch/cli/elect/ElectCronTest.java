@@ -39,12 +39,16 @@ class ElectCronTest {
     final ElectFixture fixture = new ElectFixture();
 
     private void jobExistsSince(Instant since) throws Exception {
+        create("", "");
+        create("/runs", "");
+        create("/since", since.toString());
+    }
+
+    private void create(String child, String text) throws Exception {
         ZooKeeper client = new ZooKeeper(fixture.ensemble().connectString(), 30_000, event -> {});
         try {
-            for (String path : List.of("", "/runs", "/since")) {
-                byte[] data = (path.equals("/since") ? since.toString() : "").getBytes(StandardCharsets.UTF_8);
-                client.create(ElectFixture.PATH + path, data, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-            }
+            byte[] data = text.getBytes(StandardCharsets.UTF_8);
+            client.create(ElectFixture.PATH + child, data, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         } finally {
             client.close();
         }
@@ -130,6 +134,49 @@ class ElectCronTest {
                 assertThat(get(port, "/metrics").body()).containsPattern("matriarch_session_problems\\{[^}]*} [1-9]"));
         Files.createFile(done);
         assertThat(only.await("the run for \\S+ (.*)").group(1)).isEqualTo("exited with status 3");
+    }
+
+    @Test
+    void sigtermShortensTheReservation_becauseAKillMayFollow() throws Exception {
+        jobExistsSince(newYear.minusDays(1).toInstant());
+        RunningElect only = job("trap '' TERM; echo runs; " + IDLE, "--grace", "1h");
+        only.await("^runs$");
+        only.process().destroy();
+        ZooKeeper client = new ZooKeeper(fixture.ensemble().connectString(), 30_000, event -> {});
+        try {
+            await().untilAsserted(() -> {
+                byte[] reserved = client.getData(ElectFixture.PATH + "/reserved", false, null);
+                String millis = new String(reserved, StandardCharsets.UTF_8).split(" ", -1)[2];
+                assertThat(Long.parseLong(millis)).isLessThan(60_000);
+            });
+        } finally {
+            client.close();
+        }
+        assertThat(leader()).contains("running").doesNotContain("reserved");
+        only.process().destroyForcibly();
+    }
+
+    @Test
+    void theNextTimeIsInTheZoneOfTheJob() throws Exception {
+        ZoneOffset zone = ZoneOffset.ofHoursMinutes(1, 17);
+        jobExistsSince(Instant.now());
+        create("/zone", zone.getId());
+        String next = fixture.elect("true", "--cron", "@yearly")
+                .await("next scheduled time is (\\S+)")
+                .group(1);
+        assertThat(Instant.parse(next).atZone(zone).toLocalTime()).hasToString("00:00");
+    }
+
+    @Test
+    void leaderNamesTheReservationOfARunWithoutAnInstance() throws Exception {
+        create("", "");
+        create("/since", "");
+        String run = "2020-01-01T00:00:00Z 2020-01-01T00:00:01Z ";
+        create("/runs", run + "0 running process 1 on lost\n");
+        create("/reserved", run + "86400000 0 -");
+        assertThat(leader())
+                .contains("unknown", "process 1 on lost has died", "delete /election/reserved")
+                .doesNotContain("running");
     }
 
     @Test

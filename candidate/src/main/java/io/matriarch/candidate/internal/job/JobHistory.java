@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  * runs               one line per run, ordered by due time (layout version 1); only the leader writes it
  * runs/report-UUID   the outcome of a run whose instance could not write it as the leader; the next leader merges it
- * since              when the job first had a leader; missed times count from there until a run is recorded
+ * since              when the job first had a leader; missed times count from there until a run is recorded. A leader
+ *                    that waits for a reservation writes it again, unchanged
  * next               the {@link JobPosition}, written with the runs; either can replace the other if one is deleted.
  *                    Any {@link SkippedRanges} follow it
  * reserved           the {@link Reservation} of the latest run that had one

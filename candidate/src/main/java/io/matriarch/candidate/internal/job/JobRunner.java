@@ -61,10 +61,11 @@ final class JobRunner implements CandidacyBuilder.Task {
     /** Completes when the last run has ended, and its report is stored or has had a moment to be. */
     private volatile CompletableFuture<Void> settled = CompletableFuture.completedFuture(null);
 
-    /** Completes when the current run has ended. Guarded by this, like {@link #isStopping}. */
+    /** Completes when the current run has ended. Guarded by this. */
     private CompletableFuture<Void> idle = CompletableFuture.completedFuture(null);
 
-    private boolean isStopping;
+    /** Completes, under this lock, when no further run may start. */
+    private final CompletableFuture<Void> stopping = new CompletableFuture<>();
 
     /** The last leadership that an operator has asked to end. Guarded by this. */
     private @Nullable Leadership drained;
@@ -106,7 +107,7 @@ final class JobRunner implements CandidacyBuilder.Task {
 
     /** Starts no further run. The result completes when the current one has ended. */
     synchronized CompletableFuture<Void> stop() {
-        isStopping = true;
+        stopping.complete(null);
         return idle;
     }
 
@@ -412,7 +413,7 @@ final class JobRunner implements CandidacyBuilder.Task {
                 throws KeeperException, InterruptedException {
             CompletableFuture<Void> ended = new CompletableFuture<>();
             synchronized (JobRunner.this) {
-                if (isStopping || leadership.equals(drained) || !canStart.getAsBoolean()) {
+                if (stopping.isDone() || leadership.equals(drained) || !canStart.getAsBoolean()) {
                     return false;
                 }
                 idle = ended;
@@ -456,7 +457,7 @@ final class JobRunner implements CandidacyBuilder.Task {
                 }
                 unrecorded = call.outcome();
                 if (isReserved) {
-                    session.userThreads().execute(() -> keeper.renewUntil(call.over()));
+                    session.userThreads().execute(() -> keeper.renewUntil(call.over(), stopping));
                 }
                 if (!call.await() || !leadership.isCurrent()) {
                     return false;

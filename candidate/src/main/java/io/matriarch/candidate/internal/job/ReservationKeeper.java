@@ -23,6 +23,9 @@ import org.apache.zookeeper.Op;
  *
  * <p>While its instance leads, a renewal only shows that the run is alive. After the lease, renewals keep the run exclusive beyond the
  * reserved time, for as long as the servers are reachable.
+ *
+ * <p>A job that is being closed reserves no more than a lease, because a kill often follows a SIGTERM. The run's own time is cut one
+ * renewal before the stored time, so that the guard of {@code elect} has the earlier deadline by then.
  */
 final class ReservationKeeper {
     private final Session session;
@@ -36,6 +39,7 @@ final class ReservationKeeper {
     private final long leaseNanos;
 
     private long untilNanos;
+    private boolean isShortened;
 
     ReservationKeeper(Session session, String path, JobPeers peers, JobRun run, RunLease lease) {
         this.session = session;
@@ -74,21 +78,27 @@ final class ReservationKeeper {
         return isStored;
     }
 
-    /** Blocks until {@code over} completes or the reservation is lost. */
-    void renewUntil(CompletableFuture<?> over) {
+    /**
+     * Blocks until {@code over} completes or the reservation is lost.
+     *
+     * @param stopping completes when the job is being closed
+     */
+    void renewUntil(CompletableFuture<?> over, CompletableFuture<?> stopping) {
+        CompletableFuture<?> change = CompletableFuture.anyOf(over, stopping);
         try {
-            boolean isKept = true;
-            while (isKept && !TimeLimit.await(over, leaseNanos / 4)) {
-                isKept = tryRenewal();
-            }
+            do {
+                boolean isStopping = stopping.isDone();
+                TimeLimit.await(isStopping ? over : change, leaseNanos / (isStopping ? 8 : 4));
+            } while (!over.isDone() && tryRenewal(stopping.isDone()));
         } catch (InterruptedException | IllegalStateException e) { // a closed session, or an invalid history
             lease.cancelExtension();
         }
     }
 
-    private boolean tryRenewal() throws InterruptedException {
+    private boolean tryRenewal(boolean isStopping) throws InterruptedException {
         try {
-            if (renew(new BlockingRequests(session).within(new TimeLimit(session, Duration.ofNanos(leaseNanos))))) {
+            TimeLimit limit = new TimeLimit(session, Duration.ofNanos(leaseNanos));
+            if (renew(new BlockingRequests(session).within(limit), isStopping)) {
                 return true;
             }
         } catch (KeeperException.RequestTimeoutException e) {
@@ -101,7 +111,7 @@ final class ReservationKeeper {
     }
 
     /** Returns false if another run may have started. */
-    private boolean renew(BlockingRequests calls) throws KeeperException, InterruptedException {
+    private boolean renew(BlockingRequests calls, boolean isStopping) throws KeeperException, InterruptedException {
         boolean isObeyed = peers.allObeyReservations(calls);
         if (!isObeyed) {
             lease.cancelExtension();
@@ -116,6 +126,13 @@ final class ReservationKeeper {
             return false;
         }
         long now = SuspendAwareClock.now();
+        // Only after a response. A run that is cut off keeps its time, because the stored one cannot change.
+        if (isStopping && !isShortened) {
+            isShortened = true;
+            untilNanos = now + Math.min(untilNanos - now, leaseNanos);
+            lease.limitExtension(now + leaseNanos);
+            return true;
+        }
         // A run that is being stopped needs only as much time as a lease would give it.
         long nanos = Math.max(lease.isCurrent() ? untilNanos - now : 0, isLeading ? 0 : leaseNanos);
         Op write = Op.setData(

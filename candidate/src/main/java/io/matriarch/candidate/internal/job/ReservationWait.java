@@ -2,11 +2,12 @@ package io.matriarch.candidate.internal.job;
 
 import io.matriarch.candidate.JobRun;
 import io.matriarch.candidate.Leadership;
+import io.matriarch.candidate.Problem;
 import io.matriarch.candidate.internal.blocking.BlockingRequests;
 import io.matriarch.candidate.internal.session.ChangeSignal;
+import io.matriarch.candidate.internal.session.Problems;
 import io.matriarch.candidate.internal.session.Session;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -23,23 +24,33 @@ final class ReservationWait {
     private final String path;
     private final JobHistory history;
     private final BlockingRequests calls;
+    private final Problems.Slot problem;
 
     /** The write that was seen last, and its age at {@link #seenNanos}. */
     private long seenZxid = -1;
 
     private long ageMillis;
     private long seenNanos;
-    private boolean hasWarned;
+    private boolean isReported;
 
     ReservationWait(Session session, String path, JobHistory history) {
         this.session = session;
         this.path = path;
         this.history = history;
         this.calls = new BlockingRequests(session);
+        this.problem = session.problems().newSlot();
     }
 
     /** Returns when no earlier run can be in progress, or the leadership has ended. */
     void await(Leadership leadership, ChangeSignal signal) throws KeeperException, InterruptedException {
+        try {
+            poll(leadership, signal);
+        } finally {
+            problem.clear();
+        }
+    }
+
+    private void poll(Leadership leadership, ChangeSignal signal) throws KeeperException, InterruptedException {
         String reserved = Reservation.pathOf(path);
         while (leadership.isCurrent()) {
             BlockingRequests.Znode znode = calls.read(reserved).orElse(null);
@@ -59,7 +70,7 @@ final class ReservationWait {
             }
             long millis = remainingMillis(reservation, znode.stat());
             if (millis > 0) {
-                warnIfSilent(running.get(), millis);
+                reportIfSilent(running.get(), millis);
                 signal.await(TimeUnit.MILLISECONDS.toNanos(Math.min(millis, POLL_MILLIS)));
             } else {
                 // This fails if the run has renewed its reservation in the meantime. Otherwise its next renewal fails.
@@ -76,6 +87,8 @@ final class ReservationWait {
             ageMillis = seenZxid == -1 ? history.serverMillis() - stat.getMtime() : 0;
             seenZxid = stat.getMzxid();
             seenNanos = System.nanoTime();
+            isReported = false;
+            problem.clear();
         }
         return LocalProcess.hasExited(reservation.process())
                 ? 0
@@ -87,14 +100,15 @@ final class ReservationWait {
     }
 
     /** After an outage, this instance may lead before the other one has reconnected. */
-    private void warnIfSilent(JobRun run, long millis) {
+    private void reportIfSilent(JobRun run, long millis) throws KeeperException, InterruptedException {
         int timeoutMillis = session.requestedTimeoutMillis();
-        if (!hasWarned && sinceSeenMillis() > timeoutMillis && millis > timeoutMillis) {
-            hasWarned = true;
-            session.warn("The run of the job at " + path + " for " + run.due() + " may have been abandoned: "
-                    + run.instanceName() + " has died or cannot reach the servers. No other run starts until it ends,"
-                    + " or until " + Instant.now().plusMillis(millis).truncatedTo(ChronoUnit.SECONDS)
-                    + ". If that process is dead, delete " + Reservation.pathOf(path) + " to continue now.");
+        if (!isReported && sinceSeenMillis() > timeoutMillis && millis > timeoutMillis) {
+            isReported = true;
+            // The write also shows an operator's tools that a leader has waited since the last renewal.
+            Instant until = Instant.ofEpochMilli(history.serverMillis()).plusMillis(millis);
+            String message = new SilentRun(path, run, until).message();
+            problem.set(new Problem(Problem.Cause.OVERRUN, message));
+            session.warn(message);
         }
     }
 }

@@ -91,6 +91,13 @@ final class RunLease implements Leadership {
         }
     }
 
+    /** Takes back the part of the extension that lies after this time. */
+    synchronized void limitExtension(long untilNanos) {
+        if (extendedUntilNanos - untilNanos > 0) {
+            extendedUntilNanos = untilNanos;
+        }
+    }
+
     /** Leaves the run with the election's lease. It ends now if that has expired. */
     synchronized void cancelExtension() {
         long now = SuspendAwareClock.now();
