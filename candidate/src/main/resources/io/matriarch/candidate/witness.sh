@@ -52,40 +52,113 @@ has_owner_begun_to_end() {
     done
 }
 
-# Sets name, state, parent, group and since (the start time, in 10 ms) from a line of /proc/PID/stat.
-parse_stat() {
-    name=${1%)*}
+# The kernel forgets who started an orphan. The owner therefore gets two marks, which its descendants inherit through fork and exec:
+#  - The soft limit on file locks, which Linux has not enforced since 2.4.25, identifies the owner. It is a 7 followed by six digits
+#    for each owner among the process and its ancestors, up to three. Setting it needs prlimit, and sudo or su may reset it.
+#  - The bit of coredump_filter for private DAX pages needs no tool, but all owners share it. It decides together with the process
+#    group if the limit cannot.
+own_limit= # empty if the owner's limit could not be set
+own_bit=128 # 0 if the owner's bit could not be set
+elders= # PID:START of each descendant that is older than the marks
+witness_name=matriarch-will
+
+# Sets name, state, group and since (the start time, in 10 ms) for a PID. Fails if the process has exited.
+read_stat() {
+    read -r line < "/proc/$1/stat" || return 1
+    name=${line%)*}
     name=${name#*(}
-    set -- ${1##*) }
-    state=$1 parent=$2 group=$3 since=${20}
+    set -- ${line##*) }
+    state=$1 group=$3 since=${20}
+    [ "$state" != Z ]
 }
 
-# Succeeds if the process with this line of /proc/PID/stat was started by the owner or its descendants. The kernel forgets that
-# when it gives an orphan a new parent, but the orphan stays in the owner's process group.
-is_descendant() {
-    parse_stat "$1"
-    [ "$group" = "$owner_group" ] && [ "$state" != Z ] && [ "${1%% *}" != $$ ] || return 1
-    [ "$parent" != "$owner" ] || return 0
-    # The group also contains the rest of the owner's pipeline. A JVM needs more than 200 ms to start a process.
-    [ "$since" -gt $((started + 20)) ] || return 1
-    # A script shares its group with all that it starts, such as other instances of the owner.
-    [ "$owner_group" = "$owner" ] || [ "$name" != "$owner_name" ] || return 1
-    read -r above < "/proc/$parent/stat" || return 0
-    parse_stat "$above"
-    [ "$group" != "$owner_group" ] || [ "${above%% *}" = "$owner" ]
+# Sets limit to the mark in the limit of a PID, or to nothing, and sets hard_limit.
+read_limit() {
+    limit=
+    while read -r _ first second soft_limit hard_limit _; do
+        [ "$first $second" = "file locks" ] || continue
+        case ${#soft_limit}:$soft_limit in
+            7:7* | 13:7* | 19:7*) limit=$soft_limit ;;
+        esac
+        break
+    done < "/proc/$1/limits"
 }
 
-# Succeeds if a process that the owner has started is still running. Linux only.
-has_descendants() {
-    [ -n "$started" ] || return 1
+set_bit() {
+    read -r filter < "/proc/$1/coredump_filter" && echo $((0x$filter | own_bit)) > "/proc/$1/coredump_filter"
+}
+
+# Marks the descendants that a PID already has. The limit of another owner is kept, because that owner's witness relies on it.
+mark_children() {
     set +f
-    set -- /proc/[0-9]*/stat
+    set -- /proc/"$1"/task/*/children
     set -f
     for file; do
-        read -r line < "$file" || continue
-        case $line in
-            *" $owner_group "*) ! is_descendant "$line" || return 0 ;;
+        children=
+        read -r children < "$file"
+        for child in $children; do
+            read_stat "$child" || continue
+            [ "$name" != "$witness_name" ] || continue
+            elders="$elders $child:$since"
+            read_limit "$child"
+            [ -z "$own_limit" ] || [ "${limit:-$inherited}" != "$inherited" ] || prlimit --pid "$child" --locks="$own_limit:"
+            set_bit "$child"
+            mark_children "$child"
+        done
+    done
+}
+
+# Marks the owner and its descendants. An owner has several witnesses if it loads the library twice. They must not wait for each
+# other, so each takes a name that the others recognize, and drops the limit that it has inherited.
+mark_owner() {
+    printf %s "$witness_name" > "/proc/$$/comm"
+    read_limit $$
+    [ -z "$limit" ] || prlimit --pid $$ --locks="$hard_limit:"
+    read_stat "$owner"
+    owner_group=$group
+    id=$(((owner * 7919 + started) % 900000 + 100000))
+    read_limit "$owner"
+    inherited=${limit%"$id"}
+    own_limit=${inherited:-7}$id
+    [ ${#own_limit} -le 19 ] && prlimit --pid "$owner" --locks="$own_limit:" || own_limit=
+    set_bit "$owner" || own_bit=0
+    mark_children "$owner"
+} 2>/dev/null
+
+# Succeeds if this PID is running and was started by the owner or its descendants. Without the limit, it may also succeed for other
+# processes of the owner's group.
+is_descendant() {
+    [ "$1" != "$owner" ] && [ "$1" != $$ ] && read_stat "$1" || return 1
+    [ "$since" -ge "$started" ] && [ "$name" != "$witness_name" ] || return 1
+    case "$elders " in
+        *" $1:$since "*) return 0 ;;
+    esac
+    if [ -n "$own_limit" ]; then
+        read_limit "$1"
+        case $limit in
+            "$own_limit"*) return 0 ;;
+            ?*) return 1 ;;
         esac
+    fi
+    [ "$group" = "$owner_group" ] || return 1
+    read -r filter < "/proc/$1/coredump_filter" || return 0
+    [ $((0x$filter & own_bit)) -eq "$own_bit" ]
+}
+
+# Succeeds if a descendant of the owner is still running. Linux only. A descendant may start another and exit during the search,
+# so the search is repeated if the kernel has assigned a PID meanwhile.
+has_descendants() {
+    [ -n "$started" ] || return 1
+    for _ in first second third; do
+        read -r before < /proc/loadavg
+        set +f
+        set -- /proc/[0-9]*
+        set -f
+        for file; do
+            ! is_descendant "${file#/proc/}" || return 0
+        done
+        read -r after < /proc/loadavg
+        [ "${before##* }" != "${after##* }" ] || break
     done
     return 1
 } 2>/dev/null
@@ -179,7 +252,7 @@ trap end_with_owner USR1
 
 look_at_owner
 started=$born
-[ -z "$started" ] || { parse_stat "$stat" && owner_name=$name owner_group=$group; }
+[ -z "$started" ] || mark_owner
 while read -r word arguments; do
     case $word in
         executor) command=$arguments ;;

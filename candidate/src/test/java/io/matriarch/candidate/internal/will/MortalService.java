@@ -48,7 +48,8 @@ public final class MortalService {
         ElectionSession.Builder builder = ElectionSession.builder(words[2])
                 .sessionTimeout(Duration.ofMillis(TIMEOUT_MILLIS))
                 .clientConfig(settings)
-                .onWarning(System.out::println)
+                // A slow handshake also causes a warning, which must not be mistaken for the reply.
+                .onWarning(text -> (text.contains("last will") ? System.out : System.err).println(text))
                 .onLastWillChange(will::complete);
         for (int i = 3; i < words.length; i++) {
             String[] setting = words[i].split("=", 2);

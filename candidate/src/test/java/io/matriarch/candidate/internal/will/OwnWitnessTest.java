@@ -24,9 +24,11 @@ import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.stream.Collectors;
@@ -235,23 +237,126 @@ class OwnWitnessTest {
         killAndAwaitSessions(2);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"new group", "older than the session", "reset limit", "JVM", "JVM without prlimit"})
+    void childProcessThatOutlivesTheService_keepsItsLockUntilItExits(String kind) throws Exception {
+        startThrough(List.of("env", "PATH=" + searchPath(!kind.endsWith("without prlimit"))));
+        String open = "open /lock " + server(false);
+        String run =
+                switch (kind) {
+                    case "new group", "older than the session" -> "run setsid sleep 600";
+                    case "reset limit" -> "run prlimit --locks=unlimited sleep 600";
+                    default ->
+                        "run " + ProcessCommand.JAVA + " -cp " + codeOf(Sleeper.class) + " " + Sleeper.class.getName();
+                };
+        boolean isOlder = kind.startsWith("older");
+        execute(isOlder ? run : open);
+        ProcessHandle first = newChild();
+        execute(isOlder ? open : run);
+        ProcessHandle second = newChild();
+        assertLockIsHeldUntilExit(isOlder ? second : first, isOlder ? first : second);
+    }
+
     @Test
-    void childProcessThatOutlivesTheService_keepsItsLockUntilItExits() throws Exception {
+    void childProcessWithAWitnessOfItsOwn_keepsTheLockUntilItExits() throws Exception {
         startOnClassPath();
         execute("open /lock " + server(false));
-        ProcessHandle witness = onlyWitness();
-        execute("run sleep 600");
+        ProcessHandle witness = newChild();
+        Files.writeString(directory.resolve("input"), "open /inner " + server(false) + "\n");
+        // The script exits, so the child is an orphan even before the service dies.
+        Files.writeString(directory.resolve("child.sh"), """
+                mkfifo pipe
+                setsid "$@" <> pipe > output 2> /dev/null &
+                echo $! > pid
+                cat input > pipe
+                """);
+        execute("run sh child.sh " + ProcessCommand.JAVA + " -cp " + System.getProperty("java.class.path") + " "
+                + MAIN);
+        ProcessHandle child = processInPidFile();
+        await().atMost(TIMEOUT).until(() -> contentOf("output").contains("done"));
+        assertLockIsHeldUntilExit(witness, child);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void backgroundProcessOfTheStartScript_doesNotDelayTheWill(boolean hasPrlimit) throws Exception {
+        // The script drops the mark that it inherits if this JVM has had a witness too.
+        String script = """
+                echo 0x33 > /proc/$$/coredump_filter
+                ( (until [ -e go ]; do sleep 0.1; done; sleep 600 & echo $! > pid) & )
+                exec env "$@"
+                """;
+        startThrough(List.of("setsid", "sh", "-c", script, "sh", "PATH=" + searchPath(hasPrlimit)));
+        try {
+            execute("open /lock " + server(false));
+        } finally {
+            Files.createFile(directory.resolve("go"));
+        }
+        ProcessHandle other = processInPidFile();
+        ProcessHandle witness = newChild();
+        killAndAwaitDecision(witness);
+        await().until(() -> sessions() == 0);
+        assertThat(other.isAlive()).isTrue();
+    }
+
+    private void startThrough(List<String> launcher) {
+        service = ProcessCommand.of(launcher)
+                .arguments(ProcessCommand.JAVA, "-XX:TieredStopAtLevel=1")
+                .arguments("-cp", System.getProperty("java.class.path"), MAIN)
+                .in(directory)
+                .separateErrors()
+                .start()
+                .process();
+        processes.add(service.toHandle());
+    }
+
+    private String searchPath(boolean hasPrlimit) throws IOException {
+        if (hasPrlimit) {
+            return System.getenv("PATH");
+        }
+        Path programs = Files.createDirectory(directory.resolve("bin"));
+        Files.createSymbolicLink(programs.resolve("sleep"), Path.of("/bin/sleep"));
+        return programs.toString();
+    }
+
+    private String contentOf(String name) throws IOException {
+        Path file = directory.resolve(name);
+        return Files.exists(file) ? Files.readString(file) : "";
+    }
+
+    private ProcessHandle processInPidFile() throws IOException {
+        await().until(() -> contentOf("pid").endsWith("\n"));
+        ProcessHandle process =
+                ProcessHandle.of(Long.parseLong(contentOf("pid").strip())).orElseThrow();
+        processes.add(process);
+        return process;
+    }
+
+    private ProcessHandle newChild() {
         ProcessHandle child = service.children()
-                .filter(one -> !one.equals(witness))
+                .filter(one -> !processes.contains(one))
                 .findFirst()
                 .orElseThrow();
         processes.add(child);
+        return child;
+    }
+
+    /** Returns when the witness has exited, or has found a descendant in a search between two pauses after the death. */
+    private void killAndAwaitDecision(ProcessHandle witness) throws InterruptedException {
         service.destroyForcibly().waitFor();
-        // The witness pauses between its searches for descendants.
-        await().until(() -> !witness.isAlive()
-                || witness.children()
-                        .anyMatch(one -> one.info().commandLine().orElse("").endsWith("sleep 0.1")));
-        assertThat(sessions()).isOne();
+        Set<ProcessHandle> pauses = new HashSet<>();
+        await().until(() -> {
+            witness.children()
+                    .filter(one -> one.info().commandLine().orElse("").endsWith("sleep 0.1"))
+                    .forEach(pauses::add);
+            return !witness.isAlive() || pauses.size() > 1;
+        });
+    }
+
+    private void assertLockIsHeldUntilExit(ProcessHandle witness, ProcessHandle child) throws InterruptedException {
+        int held = sessions();
+        killAndAwaitDecision(witness);
+        assertThat(sessions()).isPositive().isEqualTo(held);
         child.destroyForcibly();
         await().until(() -> sessions() == 0);
     }
@@ -349,6 +454,15 @@ class OwnWitnessTest {
         entry.setCrc(checksum.getValue());
         out.putNextEntry(entry);
         out.write(content);
+    }
+
+    /** A JVM that runs until it is killed. */
+    static final class Sleeper {
+        private Sleeper() {}
+
+        public static void main(String[] args) throws InterruptedException {
+            Thread.currentThread().join();
+        }
     }
 
     /** Runs a main class in a class loader of its own, as a servlet container does. The arguments are the class path and the class. */
