@@ -52,7 +52,8 @@ record AnnotatedMethods(Map<Method, LeaderOnly> guarded, Map<Method, ScheduledOn
             "jakarta.inject.Inject");
 
     /** @throws IllegalStateException with the method, the problem and the fix */
-    static AnnotatedMethods of(Class<?> type) {
+    static AnnotatedMethods of(BeanClass bean) {
+        Class<?> type = bean.type();
         if (!AnnotationUtils.isCandidateClass(type, LeaderOnly.class)) {
             return NONE;
         }
@@ -66,7 +67,7 @@ record AnnotatedMethods(Map<Method, LeaderOnly> guarded, Map<Method, ScheduledOn
         Map<Method, ScheduledOnce> jobs = new LinkedHashMap<>();
         for (Method method : methodsOf(type)) {
             LeaderOnly leaderOnly = AnnotatedElementUtils.findMergedAnnotation(method, LeaderOnly.class);
-            if (leaderOnly == null && onClass != null && isCoveredByClass(type, method)) {
+            if (leaderOnly == null && onClass != null && isCoveredByClass(bean, method)) {
                 leaderOnly = onClass;
             }
             ScheduledOnce job = AnnotatedElementUtils.findMergedAnnotation(method, ScheduledOnce.class);
@@ -79,8 +80,11 @@ record AnnotatedMethods(Map<Method, LeaderOnly> guarded, Map<Method, ScheduledOn
                 guarded.put(method, leaderOnly);
             }
         }
-        if (!guarded.isEmpty()) {
-            new SelfInvocations(type, guarded).reject(List.of(methodsOf(type)), one -> isCalledBySpring(type, one));
+        if (!guarded.isEmpty() || onClass != null) {
+            new SelfInvocations(type, guarded)
+                    .reject(
+                            List.of(methodsOf(type)),
+                            one -> isCalledBySpring(type, one) || isInitOrDestroyMethod(bean, one));
         }
         return guarded.isEmpty() && jobs.isEmpty() ? NONE : new AnnotatedMethods(guarded, jobs);
     }
@@ -143,7 +147,8 @@ record AnnotatedMethods(Map<Method, LeaderOnly> guarded, Map<Method, ScheduledOn
         }
     }
 
-    private static boolean isCoveredByClass(Class<?> type, Method method) {
+    private static boolean isCoveredByClass(BeanClass bean, Method method) {
+        Class<?> type = bean.type();
         if (has(method, SCHEDULED) || has(method, EVENT_LISTENER) || has(method, ScheduledOnce.class.getName())) {
             return true;
         }
@@ -152,6 +157,7 @@ record AnnotatedMethods(Map<Method, LeaderOnly> guarded, Map<Method, ScheduledOn
                 && !Modifier.isStatic(modifiers)
                 && !ReflectionUtils.isObjectMethod(method)
                 && !isCallback(type, method)
+                && !isInitOrDestroyMethod(bean, method)
                 && !isInjection(type, method)
                 && !isSpringMetadata(type, method);
     }
@@ -244,6 +250,13 @@ record AnnotatedMethods(Map<Method, LeaderOnly> guarded, Map<Method, ScheduledOn
                 || (method.getParameterCount() == 0 && method.getName().equals("afterPropertiesSet"))
                 || Stream.of(DisposableBean.class, Lifecycle.class, SmartLifecycle.class)
                         .anyMatch(contract -> Triggers.overrides(type, method, contract));
+    }
+
+    /** Unlike other callbacks, these may have their own annotation, because applications also call them. */
+    private static boolean isInitOrDestroyMethod(BeanClass bean, Method method) {
+        return method.getParameterCount() == 0
+                && (bean.callbacks().contains(method.getName())
+                        || Triggers.overrides(bean.type(), method, AutoCloseable.class));
     }
 
     private static boolean isInjection(Class<?> type, Method method) {

@@ -2,14 +2,15 @@ package io.matriarch.spring;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
-import org.springframework.util.ClassUtils;
 
 /**
  * Fails the startup unless the caller of each {@link LeaderOnly} method is known, or the method declares what a follower does with a call.
@@ -39,7 +40,7 @@ final class CallerCheck implements SmartLifecycle {
             return; // no call is skipped, and a test may leave scheduling off
         }
         Set<Method> listeners = new HashSet<>();
-        Set<Class<?>> others = new HashSet<>();
+        Map<String, Class<?>> others = new HashMap<>();
         for (String name : beans.getBeanNamesForType(Object.class, true, false)) {
             Object bean = beans.containsSingleton(name) ? beans.getSingleton(name) : null;
             if (bean != null) {
@@ -49,11 +50,11 @@ final class CallerCheck implements SmartLifecycle {
             } else { // a lazy or scoped bean
                 Class<?> type = beans.getType(name, false);
                 if (type != null && !Modifier.isAbstract(type.getModifiers())) {
-                    others.add(ClassUtils.getUserClass(type));
+                    others.put(name, type);
                 }
             }
         }
-        methods.methodsByClass(others).forEach((type, annotated) -> check(type, annotated.guarded(), listeners));
+        methods.methodsByClass(others).forEach((bean, annotated) -> check(bean.type(), annotated.guarded(), listeners));
     }
 
     private void check(Class<?> type, Map<Method, LeaderOnly> guarded, Set<Method> listeners) {
@@ -88,7 +89,10 @@ final class CallerCheck implements SmartLifecycle {
                 + "throwIfSkipped = true) to make the call fail, or with "
                 + start
                 + "returnIfSkipped = true) if the work may be dropped. If the caller is a listener, a handler or a"
-                + " timer, move @LeaderOnly to the caller instead.";
+                + " timer, move @LeaderOnly to the caller instead."
+                + (AnnotatedElementUtils.hasAnnotation(method, LeaderOnly.class)
+                        ? ""
+                        : " If it is a helper that only its own class calls, make it private.");
     }
 
     @Override

@@ -30,7 +30,6 @@ import org.springframework.core.SpringProperties;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.scheduling.config.ScheduledTaskHolder;
-import org.springframework.util.ClassUtils;
 
 /**
  * Configures {@link LeaderOnly} and {@link ScheduledOnce}. If {@code matriarch.candidate.servers} is set, it also provides an
@@ -64,7 +63,7 @@ public class CandidateAutoConfiguration {
     @Bean
     static LazyInitializationExcludeFilter candidateLazyInitializationExcludeFilter() {
         return (name, definition, type) -> type != null
-                && !AnnotatedMethods.of(ClassUtils.getUserClass(type)).isEmpty();
+                && !AnnotatedMethods.of(BeanClass.of(type, definition)).isEmpty();
     }
 
     @Bean

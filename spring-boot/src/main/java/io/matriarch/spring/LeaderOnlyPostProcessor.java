@@ -19,6 +19,7 @@ import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.EmbeddedValueResolver;
@@ -35,7 +36,7 @@ final class LeaderOnlyPostProcessor
     private final boolean isUnguarded;
     private final Guard guard;
     private final Set<String> warnings = ConcurrentHashMap.newKeySet();
-    private final Map<Class<?>, AnnotatedMethods> byClass = new ConcurrentHashMap<>();
+    private final Map<BeanClass, AnnotatedMethods> byClass = new ConcurrentHashMap<>();
     private final Set<String> processedBeans = ConcurrentHashMap.newKeySet();
     private final Set<String> scopedJobBeans = ConcurrentHashMap.newKeySet();
     private final Map<String, JobMethod> jobsByName = new ConcurrentHashMap<>();
@@ -82,24 +83,26 @@ final class LeaderOnlyPostProcessor
         return ClassUtils.getUserClass(AopProxyUtils.ultimateTargetClass(bean));
     }
 
-    private AnnotatedMethods methodsOf(Object bean) {
+    private AnnotatedMethods methodsOf(Object bean, String name) {
         // A scoped proxy forwards to a bean that is processed separately.
-        return methodsOfClass(bean instanceof AopInfrastructureBean ? Object.class : typeOf(bean));
+        return methodsOfClass(name, bean instanceof AopInfrastructureBean ? Object.class : typeOf(bean));
     }
 
-    private AnnotatedMethods methodsOfClass(Class<?> type) {
-        return byClass.computeIfAbsent(type, AnnotatedMethods::of);
+    private AnnotatedMethods methodsOfClass(String beanName, Class<?> type) {
+        BeanDefinition definition =
+                beans.containsBeanDefinition(beanName) ? beans.getMergedBeanDefinition(beanName) : null;
+        return byClass.computeIfAbsent(BeanClass.of(type, definition), AnnotatedMethods::of);
     }
 
-    /** Returns the methods of all beans so far, and of other classes whose beans may be created later. */
-    Map<Class<?>, AnnotatedMethods> methodsByClass(Set<Class<?>> others) {
+    /** Returns the methods of all beans so far, and of other beans, by name, that may be created later. */
+    Map<BeanClass, AnnotatedMethods> methodsByClass(Map<String, Class<?>> others) {
         others.forEach(this::methodsOfClass);
         return Map.copyOf(byClass);
     }
 
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
-        AnnotatedMethods methods = methodsOf(bean);
+        AnnotatedMethods methods = methodsOf(bean, name);
         if (methods.isEmpty()) {
             return bean;
         }
@@ -238,9 +241,9 @@ final class LeaderOnlyPostProcessor
             Object bean = beans.getSingleton(name);
             if (bean != null
                     && !processedBeans.contains(name)
-                    && !methodsOf(bean).isEmpty()) {
+                    && !methodsOf(bean, name).isEmpty()) {
                 throw new IllegalStateException(
-                        "Cannot guard " + methodsOf(bean).first() + ": bean '" + name
+                        "Cannot guard " + methodsOf(bean, name).first() + ": bean '" + name
                                 + "' was not post-processed. Declare it with @Bean or @Component, and do not inject it into a"
                                 + " BeanPostProcessor.");
             }

@@ -43,6 +43,13 @@ final class SelfInvocations {
     private final Class<?> type;
     private final Map<Method, LeaderOnly> guarded;
     private final Map<Member, Method> guardedCode = new HashMap<>();
+
+    /** The private methods of an annotated class. They look guarded, but are not if a callback schedules them. */
+    private final Map<Member, Method> privateCode = new HashMap<>();
+
+    /** The default methods of libraries, such as {@code Consumer.andThen}. The lambdas that they return run only on request. */
+    private final Set<Member> combinators = new HashSet<>();
+
     private final ClassFiles files;
     private final List<String> hierarchy;
     private final Map<String, Value> fields = new HashMap<>();
@@ -51,7 +58,7 @@ final class SelfInvocations {
 
     /** @param election the election under whose guard the method runs, or null */
     private record Invocation(
-            Member method, List<Value> arguments, @Nullable String election) {}
+            Member method, List<Value> arguments, @Nullable String election, boolean isCallbackTask) {}
 
     SelfInvocations(Class<?> type, Map<Method, LeaderOnly> guarded) {
         this.type = type;
@@ -73,11 +80,18 @@ final class SelfInvocations {
             if (Modifier.isStatic(method.getModifiers())) {
                 continue;
             }
+            Member code = Member.of(method);
+            if (Modifier.isPrivate(method.getModifiers()) && AnnotatedMethods.isAnnotated(type, method)) {
+                privateCode.put(code, method);
+            }
+            if (method.isDefault() && !isNear(code.owner()) && !isCalledBySpring.test(method)) {
+                combinators.add(code);
+            }
             boolean isInternal = (method.getModifiers() & (Modifier.PRIVATE | Modifier.PROTECTED)) != 0;
             if (isInternal && !guarded.containsKey(method) && !isCalledBySpring.test(method)) {
                 helpers.add(method);
             } else {
-                entries.add(Member.of(method));
+                entries.add(code);
             }
         }
         Map<String, Value> before;
@@ -92,8 +106,11 @@ final class SelfInvocations {
 
     private void enter(Member entry) {
         Method method = guardedCode.get(entry);
-        Caller caller = new Caller(entry, method == null ? null : electionOf(method));
-        caller.escape(caller.follow(entry, List.of(Value.BEAN)));
+        Caller caller = new Caller(entry, method == null ? null : electionOf(method), false);
+        Value result = caller.follow(entry, List.of(Value.BEAN));
+        if (!combinators.contains(entry)) {
+            caller.escape(result);
+        }
     }
 
     private String electionOf(Method method) {
@@ -120,13 +137,17 @@ final class SelfInvocations {
         private final Member entry;
         private final @Nullable String election;
 
-        Caller(Member entry, @Nullable String election) {
+        /** Whether an entry method without a guard has scheduled the code. */
+        private final boolean isCallbackTask;
+
+        Caller(Member entry, @Nullable String election, boolean isCallbackTask) {
+            this.isCallbackTask = isCallbackTask;
             this.entry = entry;
             this.election = election;
         }
 
         Value follow(Member code, List<Value> arguments) {
-            Invocation invocation = new Invocation(code, arguments, election);
+            Invocation invocation = new Invocation(code, arguments, election, isCallbackTask);
             Value known = results.putIfAbsent(invocation, Value.OTHER); // ends a recursion
             if (known != null) {
                 return known;
@@ -148,6 +169,13 @@ final class SelfInvocations {
             Method bypassed = isOnBean ? guardedCode.get(code) : null;
             if (bypassed != null && !electionOf(bypassed).equals(election)) {
                 throw AnnotatedMethods.invalid(LeaderOnly.class, bypassed, problem(), null);
+            }
+            Method helper = isOnBean && isCallbackTask ? privateCode.get(code) : null;
+            if (helper != null) {
+                String problem =
+                        problem() + " The annotation of the class does not cover a private method, so also remove"
+                                + " 'private'.";
+                throw AnnotatedMethods.invalid(LeaderOnly.class, helper, problem, null);
             }
             return follow(code, arguments);
         }
@@ -182,7 +210,7 @@ final class SelfInvocations {
             } else if (isVirtual) {
                 passed = passed.or(arguments.get(0));
             }
-            (isScheduler(method) ? new Caller(entry, null) : this).escape(passed);
+            (isScheduler(method) ? new Caller(entry, null, !guardedCode.containsKey(entry)) : this).escape(passed);
             Value result = isFollowed ? call(method, isVirtual, arguments) : Value.OTHER;
             if (method.isConstructor()) {
                 return passed.or(holder(method.owner()));

@@ -8,11 +8,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Timer;
 import java.util.TimerTask;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -20,6 +22,7 @@ import org.springframework.aop.framework.AopContext;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.convert.converter.Converter;
 import org.springframework.jms.annotation.JmsListener;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -202,6 +205,25 @@ class SelfInvocationsTest {
             }
         }
 
+        @LeaderOnly
+        class PrivateTaskOfAnAnnotatedClass {
+            TaskScheduler scheduler;
+
+            @PostConstruct
+            void start() {
+                scheduler.schedule(this::work, Instant.EPOCH);
+            }
+
+            private void work() {}
+        }
+
+        class ComposesItself extends Healthy.GuardedConsumer {
+            @Bean
+            Consumer<String> both() {
+                return andThen(item -> {});
+            }
+        }
+
         class GenericInterface implements Consumer<String> {
             public void call() {
                 Consumer<String> same = this;
@@ -296,6 +318,43 @@ class SelfInvocationsTest {
             }
         }
 
+        class GuardedConsumer implements Consumer<String> {
+            @Override
+            @LeaderOnly(throwIfSkipped = true)
+            public void accept(String item) {}
+        }
+
+        class GuardedFunction implements Function<String, Optional<String>> {
+            @Override
+            @LeaderOnly
+            public Optional<String> apply(String item) {
+                return Optional.of(item);
+            }
+        }
+
+        class GuardedConverter implements Converter<String, Optional<String>> {
+            @Override
+            @LeaderOnly
+            public Optional<String> convert(String item) {
+                return Optional.of(item);
+            }
+        }
+
+        @LeaderOnly(returnIfSkipped = true)
+        class AnnotatedClassThatSchedules extends Base {
+            @PostConstruct
+            void start() {
+                log();
+                scheduler.schedule(() -> self.work(), Instant.EPOCH);
+            }
+
+            public void fork() {
+                executor.execute(this::log);
+            }
+
+            private void log() {}
+        }
+
         class CallsSuper extends Base {
             @Override
             public void work() {
@@ -330,7 +389,7 @@ class SelfInvocationsTest {
     @ParameterizedTest
     @MethodSource("bypasses")
     void bypass_isRefused_withItsCallerAndTheFix(Class<?> bean) {
-        assertThatThrownBy(() -> AnnotatedMethods.of(bean))
+        assertThatThrownBy(() -> AnnotatedMethods.of(BeanClass.of(bean, null)))
                 .hasMessageContainingAll(
                         bean.getName(), "'this'", "@Lazy @Autowired " + bean.getSimpleName() + " self;");
     }
@@ -338,6 +397,6 @@ class SelfInvocationsTest {
     @ParameterizedTest
     @MethodSource("healthy")
     void healthyCode_isAccepted(Class<?> bean) {
-        assertThat(AnnotatedMethods.of(bean).guarded()).isNotEmpty();
+        assertThat(AnnotatedMethods.of(BeanClass.of(bean, null)).guarded()).isNotEmpty();
     }
 }

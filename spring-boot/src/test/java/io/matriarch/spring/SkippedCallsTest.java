@@ -102,6 +102,52 @@ class SkippedCallsTest extends ApplicationFixture {
         public void work(String order) {}
     }
 
+    @LeaderOnly
+    static class Resource implements AutoCloseable {
+        @Autowired
+        Journal journal;
+
+        public void open() {
+            journal.add("open");
+        }
+
+        public void flush() {
+            journal.add("flush");
+        }
+
+        @Scheduled(cron = "@yearly")
+        public void work() {}
+
+        @Override
+        public void close() {
+            journal.add("close");
+        }
+    }
+
+    static class Resources {
+        @Bean(initMethod = "open", destroyMethod = "flush")
+        static AutoCloseable resource() {
+            return new Resource();
+        }
+    }
+
+    @Test
+    void lifecycleCallbacksOfAnAnnotatedClass_needNoDeclaration_andRunOnAFollower() {
+        rival(path);
+        run(application(Resources.class)).close();
+        assertThat(journal.entries()).contains("open", "flush");
+    }
+
+    @LeaderOnly
+    static class ProtectedHelper {
+        protected void helper() {}
+    }
+
+    @Test
+    void helperOfAnAnnotatedClass_isRefused_withTheAdviceToMakeItPrivate() {
+        assertThat(startupFailure(application(ProtectedHelper.class))).contains("helper()", "private");
+    }
+
     static class Timer {
         @LeaderOnly
         @Scheduled(cron = "@yearly")

@@ -1,0 +1,41 @@
+package io.matriarch.spring;
+
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.support.AbstractBeanDefinition;
+import org.springframework.util.ClassUtils;
+
+/**
+ * The class of a bean, with the lifecycle callbacks that only the bean's definition shows.
+ *
+ * @param callbacks the names of the init and destroy methods
+ */
+record BeanClass(Class<?> type, Set<String> callbacks) {
+    static BeanClass of(Class<?> type, @Nullable BeanDefinition definition) {
+        Class<?> declared = ClassUtils.getUserClass(type);
+        if (!(definition instanceof AbstractBeanDefinition named)) {
+            return new BeanClass(declared, Set.of());
+        }
+        return new BeanClass(
+                declared,
+                Stream.concat(
+                                Stream.ofNullable(named.getInitMethodNames()),
+                                Stream.ofNullable(named.getDestroyMethodNames()))
+                        .flatMap(Stream::of)
+                        .map(name -> name.equals(AbstractBeanDefinition.INFER_METHOD)
+                                ? inferredDestroyMethod(declared)
+                                : name)
+                        .collect(Collectors.toUnmodifiableSet()));
+    }
+
+    private static String inferredDestroyMethod(Class<?> type) {
+        try {
+            return ClassUtils.hasMethod(type, "close") ? "close" : "shutdown";
+        } catch (NoClassDefFoundError e) {
+            return "close"; // a library's bean whose signatures name a missing optional dependency
+        }
+    }
+}
