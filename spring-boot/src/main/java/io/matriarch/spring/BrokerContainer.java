@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.context.SmartLifecycle;
 
 /** The listener container of one messaging library. An implementation is loaded only if its library is present. */
@@ -20,8 +21,8 @@ interface BrokerContainer {
         return Optional.empty();
     }
 
-    /** Describes why the broker would drop messages while this container is stopped, with the fix. */
-    default Optional<String> whyMessagesAreDropped() {
+    /** Describes why a handover would lose messages or leave them unconsumed, with the fix. */
+    default Optional<String> handoverProblem(ListableBeanFactory beans) {
         return Optional.empty();
     }
 

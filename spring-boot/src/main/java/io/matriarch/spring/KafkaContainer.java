@@ -7,6 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.DirectFieldAccessor;
@@ -15,6 +18,7 @@ import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
 import org.springframework.kafka.core.ConsumerFactory;
 import org.springframework.kafka.listener.AbstractMessageListenerContainer;
 import org.springframework.kafka.listener.ContainerProperties;
+import org.springframework.kafka.support.TopicPartitionOffset;
 
 /** A container of Spring Kafka. */
 record KafkaContainer(AbstractMessageListenerContainer<?, ?> lifecycle) implements BrokerContainer {
@@ -55,6 +59,28 @@ record KafkaContainer(AbstractMessageListenerContainer<?, ?> lifecycle) implemen
     @Override
     public @Nullable Object listener() {
         return lifecycle.getContainerProperties().getMessageListener();
+    }
+
+    @Override
+    public Optional<DurableSubscription> durableSubscription() {
+        return Optional.ofNullable(lifecycle.getContainerProperties().getGroupId())
+                .filter(group -> !group.isEmpty())
+                .or(() -> Optional.ofNullable(setting("group.id")))
+                .map(group -> new DurableSubscription(topics(), "the consumer group '" + group + "'", "group ID"));
+    }
+
+    private String topics() {
+        ContainerProperties properties = lifecycle.getContainerProperties();
+        return Stream.of(
+                        Stream.ofNullable(properties.getTopics()).flatMap(Stream::of),
+                        Stream.ofNullable(properties.getTopicPattern()).map(Pattern::pattern),
+                        Stream.ofNullable(properties.getTopicPartitions())
+                                .flatMap(Stream::of)
+                                .map(TopicPartitionOffset::getTopic))
+                .flatMap(names -> names)
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(", "));
     }
 
     @Override

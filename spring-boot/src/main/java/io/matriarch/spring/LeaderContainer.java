@@ -46,11 +46,8 @@ final class LeaderContainer {
         this.isWanted = isAutoStartup;
     }
 
-    /** @throws IllegalStateException if a handover would lose messages */
+    /** @throws IllegalStateException if another instance has recorded another subscription */
     void checkSubscription() {
-        container.whyMessagesAreDropped().ifPresent(problem -> {
-            throw AnnotatedMethods.invalid(LeaderOnly.class, method, problem, null);
-        });
         if (subscription != null) {
             subscription.atStartup();
         }

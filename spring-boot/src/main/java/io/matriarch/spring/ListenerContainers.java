@@ -97,6 +97,14 @@ final class ListenerContainers implements SmartLifecycle {
         return listener + " " + countsByListener.merge(listener, 1, Integer::sum);
     }
 
+    private void refuseHandoverProblem(BrokerContainer container) {
+        for (GuardedMethod method : ListenerMethods.of(container.listener())) {
+            container.handoverProblem(guard.beans()).ifPresent(problem -> {
+                throw AnnotatedMethods.invalid(LeaderOnly.class, method.method(), problem, null);
+            });
+        }
+    }
+
     /** Another container would run on followers too, and its broker may drop each message that they refuse. */
     private void refuseOtherContainers(Object bean) {
         for (GuardedMethod method : EntryAdvisor.guardsOf(bean).values()) {
@@ -146,6 +154,7 @@ final class ListenerContainers implements SmartLifecycle {
     @Override
     public void start() {
         isRunning = true;
+        findAll().forEach(this::refuseHandoverProblem); // before a subscription that cannot work is recorded
         adopt();
         SingletonBeanRegistry singletons = (SingletonBeanRegistry) guard.beans();
         Stream.of(singletons.getSingletonNames())

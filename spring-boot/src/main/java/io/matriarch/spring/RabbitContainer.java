@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.aopalliance.aop.Advice;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +43,18 @@ record RabbitContainer(AbstractMessageListenerContainer lifecycle) implements Br
     @Override
     public @Nullable Object listener() {
         return lifecycle.getMessageListener();
+    }
+
+    /** Spring generates the name of an anonymous queue, or leaves it empty for the broker to generate. */
+    @Override
+    public Optional<String> handoverProblem(ListableBeanFactory beans) {
+        return Stream.of(lifecycle.getQueueNames())
+                .filter(name -> name.isEmpty() || name.startsWith("spring.gen-") || name.startsWith("amq.gen-"))
+                .findFirst()
+                .map(
+                        name -> "its queue '" + name
+                                + "' is anonymous, so each instance has its own, and each handover would lose"
+                                + " messages. Use a durable queue with the same name on all instances, such as @Queue(\"orders\").");
     }
 
     @Override

@@ -61,8 +61,8 @@ final class SubscriptionCheck {
         if (!recorded.equals(own.identity())) {
             String problem = "this instance subscribes to " + own.topic() + " with " + own.identity()
                     + ", but another has subscribed with " + recorded
-                    + ". A new leader would miss the messages in the other subscription. Give all instances the same"
-                    + " spring.jms.client-id and subscription name. To change them, let the old subscription run empty,"
+                    + ". A new leader would not continue where its predecessor has stopped. Give all instances the same "
+                    + own.settings() + ". To change that on purpose, let the old subscription run empty,"
                     + " stop its instances, and delete the znode " + path + ".";
             throw AnnotatedMethods.invalid(LeaderOnly.class, method, problem, null);
         }

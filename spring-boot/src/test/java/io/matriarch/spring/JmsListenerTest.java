@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.matriarch.candidate.Candidacy;
 import io.matriarch.harness.proxy.TcpProxy;
 import io.matriarch.junit.VerifyTier;
+import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSException;
 import jakarta.jms.MessageListener;
 import jakarta.jms.TextMessage;
@@ -23,6 +24,8 @@ import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -33,6 +36,7 @@ import org.springframework.jms.annotation.JmsListener;
 import org.springframework.jms.config.DefaultJmsListenerContainerFactory;
 import org.springframework.jms.config.JmsListenerEndpointRegistry;
 import org.springframework.jms.connection.CachingConnectionFactory;
+import org.springframework.jms.connection.SingleConnectionFactory;
 import org.springframework.jms.core.JmsTemplate;
 import org.springframework.jms.listener.MessageListenerContainer;
 import org.springframework.jms.listener.SimpleMessageListenerContainer;
@@ -241,7 +245,7 @@ class JmsListenerTest extends BrokerFixture {
 
         String failure = startupFailure(configured("second", queue + "-second"));
 
-        assertThat(failure).contains(queue + "-first", queue + "-second", "spring.jms.client-id");
+        assertThat(failure).contains(queue + "-first", queue + "-second", "same client ID");
         Matcher znode = Pattern.compile(path + "/\\S+\\w").matcher(failure);
         assertThat(znode.find()).isTrue();
         closeLater(new ZooKeeper(ensemble.connectString(), 10_000, event -> {})).delete(znode.group(), -1);
@@ -260,7 +264,7 @@ class JmsListenerTest extends BrokerFixture {
 
         link.heal();
 
-        eventually(() -> assertThat(warnings().toString()).contains(queue + "-first", "spring.jms.client-id"));
+        eventually(() -> assertThat(warnings().toString()).contains(queue + "-first", "same client ID"));
         assertThat(second.getBean(JmsListenerEndpointRegistry.class).getListenerContainers())
                 .noneMatch(MessageListenerContainer::isRunning);
     }
@@ -295,7 +299,96 @@ class JmsListenerTest extends BrokerFixture {
     @Test
     void subscriptionThatIsNotDurable_failsStartup() {
         assertThat(startupFailure(application(TopicListener.class)))
-                .contains("TopicListener.on", "news", "spring.jms.subscription-durable=true");
+                .contains("TopicListener.on", "news", "setSubscriptionDurable(true)", "setClientId(")
+                .doesNotContain("spring.jms.subscription-durable=true");
+    }
+
+    /** Two topic listeners, each with its own container factory. */
+    @EnableJms
+    static class TwoTopics {
+        @Autowired
+        Journal journal;
+
+        @Bean
+        static ConnectionFactory connections(@Value("${connections:plain}") String kind, @Value("${first}") String id) {
+            ActiveMQConnectionFactory target = new ActiveMQConnectionFactory(URL);
+            if (kind.equals("plain")) {
+                return target;
+            }
+            SingleConnectionFactory shared = new CachingConnectionFactory(target);
+            if (kind.equals("shared")) {
+                shared.setClientId(id);
+            } else {
+                target.setClientID(id);
+            }
+            return shared;
+        }
+
+        @Bean
+        static DefaultJmsListenerContainerFactory first(
+                ConnectionFactory connections,
+                @Value("${connections:plain}") String kind,
+                @Value("${first}") String id) {
+            return kind.equals("unwrapped")
+                    ? durable(((SingleConnectionFactory) connections).getTargetConnectionFactory(), "")
+                    : durable(connections, kind.equals("plain") ? id : "");
+        }
+
+        @Bean
+        static DefaultJmsListenerContainerFactory second(@Value("${second}") String id) {
+            return durable(new ActiveMQConnectionFactory(URL), id);
+        }
+
+        private static DefaultJmsListenerContainerFactory durable(ConnectionFactory connections, String clientId) {
+            DefaultJmsListenerContainerFactory factory = new DefaultJmsListenerContainerFactory();
+            factory.setConnectionFactory(connections);
+            factory.setReceiveTimeout(100L);
+            factory.setSubscriptionDurable(true);
+            if (!clientId.isEmpty()) {
+                factory.setClientId(clientId);
+            }
+            return factory;
+        }
+
+        @LeaderOnly
+        @JmsListener(destination = "${queue}", subscription = "first", containerFactory = "first")
+        public void onFirst(String text) {
+            journal.add("first " + text);
+        }
+
+        @LeaderOnly
+        @JmsListener(destination = "${queue}", subscription = "second", containerFactory = "second")
+        public void onSecond(String text) {
+            journal.add("second " + text);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "plain, b, has the client ID",
+        "plain, , has no client ID",
+        "shared, a, keeps its connection",
+        "wrapped, a, keeps its connection",
+        "unwrapped, a, keeps its connection"
+    })
+    void unusableClientId_failsStartup_andTheAdviceWorks(String connections, String id, String problem)
+            throws Exception {
+        String[] common = {"queue=" + queue, "second=" + queue + "b"};
+        assertThat(startupFailure(application(TwoTopics.class)
+                        .properties(common)
+                        .properties("connections=" + connections, "first=" + (id == null ? "" : queue + id))))
+                .contains(problem, "setClientId(");
+
+        ConfigurableApplicationContext leader =
+                run(application(TwoTopics.class).properties(common).properties("first=" + queue + "c"));
+        awaitConnected(queue + "b");
+        awaitConnected(queue + "c");
+        Candidacy next = run(application(TwoTopics.class).properties(common).properties("first=" + queue + "c"))
+                .getBean(Candidacy.class);
+        leader.getBean(Candidacy.class).resign(Duration.ofDays(1));
+        awaitLeadership(next);
+        publish("1");
+        eventually(() -> assertThat(journal.entries()).contains("first 1", "second 1"));
     }
 
     @Test
