@@ -1,5 +1,6 @@
 package io.matriarch.candidate;
 
+import io.matriarch.candidate.internal.sql.FencePolicy;
 import io.matriarch.candidate.internal.sql.FencedSource;
 import io.matriarch.candidate.internal.sql.FencedTransaction;
 import io.matriarch.candidate.internal.sql.LeaseCheck;
@@ -66,8 +67,8 @@ public final class SqlFence {
 
     /** Creates a fence that takes one connection from {@code source} for each transaction. */
     public SqlFence(DataSource source) {
-        elections = new FencedSource(Objects.requireNonNull(source, "source"), FencedSource.RowUse.ALWAYS);
-        locks = elections.with(FencedSource.RowUse.NEVER);
+        elections = new FencedSource(Objects.requireNonNull(source, "source"), FencePolicy.TASK);
+        locks = elections.with(FencePolicy.LOCK);
     }
 
     /**

@@ -385,7 +385,7 @@ abstract class SqlFenceFixture extends TwoSessions {
         if (kind == DatabaseKind.POSTGRESQL) {
             assertThatThrownBy(() -> other.run(new Oblivious(8), connection -> assign(connection, 2, 8)))
                     .isInstanceOf(SQLTransientException.class)
-                    .hasMessageContainingAll("/outbox", "same database user");
+                    .hasMessageContainingAll("/outbox", "same user");
             assertThat(former.resume()).isTrue();
         }
         other.run(new Oblivious(8), connection -> assign(connection, 2, 8));
@@ -432,16 +432,20 @@ abstract class SqlFenceFixture extends TwoSessions {
 
     @Test
     void tableThatTheUserCannotCreate_isNamedWithItsDdl() throws Exception {
-        if (kind == DatabaseKind.MARIADB) {
-            administer("REVOKE CREATE ON " + name + ".* FROM " + DatabaseServer.OTHER_USER + "@'127.0.0.1'");
-        } else {
+        String user = "restricted_" + name + (kind == DatabaseKind.MARIADB ? "@'127.0.0.1'" : "");
+        administer("CREATE USER " + user);
+        administer("GRANT SELECT, UPDATE ON account TO " + user);
+        if (kind == DatabaseKind.POSTGRESQL) {
             execute("REVOKE CREATE ON SCHEMA public FROM PUBLIC");
         }
-        SqlFence other = new SqlFence(pool(database.url(name, DatabaseServer.OTHER_USER, database.port())));
+        SqlFence other = new SqlFence(pool(database.url(name, "restricted_" + name, database.port())));
         String message = catchThrowable(() -> other.run(new Oblivious(7), connection -> {}))
                 .getMessage();
 
-        execute(message.substring(message.indexOf("CREATE TABLE")));
+        for (String statement :
+                message.substring(message.indexOf("CREATE TABLE")).strip().split(";", 0)) {
+            administer(statement);
+        }
         other.run(new Oblivious(7), connection -> assign(connection, 1, 7));
         assertThat(owners()).containsExactly(7L, 0L, 0L, 0L);
     }

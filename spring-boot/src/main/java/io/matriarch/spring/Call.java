@@ -20,7 +20,7 @@ final class Call {
     private volatile boolean isIncomplete;
     private volatile boolean isFenced;
     private volatile boolean hasLostTransaction;
-    private boolean hasEnded;
+    private volatile boolean hasEnded;
 
     private Call(Leadership leadership) {
         this.leadership = leadership;
@@ -92,7 +92,7 @@ final class Call {
     }
 
     /** Throws unless a transaction without a fence may commit. A handover waits for this call, but not for its caller. */
-    synchronized void requireLeaseForCommit() {
+    void requireLeaseForCommit() {
         if (hasEnded) {
             LeaseCheck.requireCurrent(leadership);
         } else {

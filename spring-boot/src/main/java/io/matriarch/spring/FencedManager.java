@@ -1,9 +1,11 @@
 package io.matriarch.spring;
 
 import io.matriarch.candidate.Leadership;
+import io.matriarch.candidate.internal.sql.FencePolicy;
 import io.matriarch.candidate.internal.sql.FencedSource;
 import io.matriarch.candidate.internal.sql.FencedTransaction;
 import io.matriarch.candidate.internal.sql.LeaseCheck;
+import java.lang.ref.WeakReference;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Collections;
@@ -18,6 +20,8 @@ import org.springframework.beans.BeanWrapper;
 import org.springframework.beans.PropertyAccessorFactory;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.transaction.CannotCreateTransactionException;
 import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.TransactionExecution;
@@ -38,6 +42,10 @@ final class FencedManager implements TransactionExecutionListener {
     /** The transactions without a {@link FencedSynchronization}: those of reactive managers, and of Kafka and JMS. */
     private final Map<TransactionExecution, Call> unsynchronized = Collections.synchronizedMap(new WeakHashMap<>());
 
+    /** The latest transaction that this thread has begun outside an annotated method, if it is among those without a synchronization. */
+    @SuppressWarnings("ThreadLocalUsage") // one for each manager
+    private final ThreadLocal<@Nullable WeakReference<TransactionExecution>> callers = new ThreadLocal<>();
+
     FencedManager(ConfigurableTransactionManager manager, Supplier<List<Leadership>> leaderships) {
         this.manager = manager;
         this.leaderships = leaderships;
@@ -45,8 +53,19 @@ final class FencedManager implements TransactionExecutionListener {
         this.fences = manager instanceof AbstractPlatformTransactionManager
                         && properties.isReadableProperty("dataSource")
                         && properties.getPropertyValue("dataSource") instanceof DataSource source
-                ? new FencedSource(source, FencedSource.RowUse.IF_AVAILABLE)
+                        && !routesLazily(source)
+                ? new FencedSource(source, FencePolicy.METHOD)
                 : null;
+    }
+
+    /** Such a source chooses the database at the application's first statement. The fence's statement would choose it too early. */
+    private static boolean routesLazily(DataSource source) {
+        try {
+            return source.isWrapperFor(LazyConnectionDataSourceProxy.class)
+                    && source.isWrapperFor(AbstractRoutingDataSource.class);
+        } catch (SQLException | RuntimeException e) { // a source that routes at once, and has no default
+            return false;
+        }
     }
 
     Optional<FencedSource> fences() {
@@ -60,9 +79,11 @@ final class FencedManager implements TransactionExecutionListener {
         }
         Call call = Call.current();
         if (call != null) {
-            LeaseCheck.requireCurrent(call.leadership());
+            LeaseCheck.requireExclusive(call.leadership());
             unsynchronized.put(transaction, call);
             call.noteFencedTransaction();
+        } else if (transaction instanceof DefaultTransactionStatus status && !status.isNewSynchronization()) {
+            callers.set(new WeakReference<>(transaction));
         }
         if (fences == null) {
             return;
@@ -97,6 +118,15 @@ final class FencedManager implements TransactionExecutionListener {
         } catch (RuntimeException e) {
             rollBack(status, e);
             throw e;
+        }
+    }
+
+    /** Adds the lease check to a caller's transaction that has no synchronization. */
+    void joinUnsynchronized(Call call) {
+        WeakReference<TransactionExecution> latest = callers.get();
+        TransactionExecution transaction = latest == null ? null : latest.get();
+        if (transaction != null && !transaction.isCompleted()) {
+            unsynchronized.putIfAbsent(transaction, call);
         }
     }
 

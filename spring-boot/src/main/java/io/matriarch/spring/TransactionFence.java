@@ -42,6 +42,7 @@ final class TransactionFence implements BeanPostProcessor, SmartInitializingSing
     void joinAll(Call call) {
         if (!managers.isEmpty()) {
             FencedSynchronization.join(managers, call);
+            managers.forEach(manager -> manager.joinUnsynchronized(call));
         }
     }
 

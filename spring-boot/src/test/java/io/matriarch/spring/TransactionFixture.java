@@ -18,6 +18,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
@@ -37,6 +38,8 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionExecution;
@@ -120,6 +123,12 @@ abstract class TransactionFixture extends ApplicationFixture {
             insert(name);
         }
 
+        @LeaderOnly(throwIfSkipped = true)
+        @Transactional(propagation = Propagation.REQUIRES_NEW)
+        public void leadSeparately(String name) {
+            insert(name);
+        }
+
         @Transactional(readOnly = true)
         public void read() {
             new JdbcTemplate(source).queryForList("SELECT name FROM entry");
@@ -166,18 +175,77 @@ abstract class TransactionFixture extends ApplicationFixture {
                 .isZero();
     }
 
+    /** The successor would repeat whatever the method has done outside the database. */
+    @Test
+    void runningMethod_recordsItsWork_whileItsLeaderStepsDown() throws Exception {
+        ConfigurableApplicationContext context =
+                runLeader(fenced().properties("matriarch.candidate.session-timeout=4s"));
+        Ledger ledger = context.getBean(Ledger.class);
+
+        ledger.lead("outer", () -> {
+            Leadership leadership = CurrentLeadership.get();
+            context.getBean(Candidacy.class).resign();
+            assertThatThrownBy(() -> new CountDownLatch(1).await()).isInstanceOf(InterruptedException.class);
+            ledger.separately("soon");
+            eventually(() -> assertThat(leadership.timeToStop()).isZero());
+            ledger.separately("late");
+        });
+
+        assertThat(entries()).containsExactly("late", "outer", "soon");
+    }
+
     @Test
     void rejectedInnerTransaction_leavesTheSuspendedOneIntact() throws Exception {
         ConfigurableApplicationContext context = runLeader(fenced());
         Ledger ledger = context.getBean(Ledger.class);
+        pretendALaterLeader(path);
 
-        ledger.lead("outer", () -> {
-            context.getBean(Candidacy.class).resign();
-            assertThatThrownBy(() -> new CountDownLatch(1).await()).isInstanceOf(InterruptedException.class);
-            assertThatThrownBy(() -> ledger.separately("inner")).isInstanceOf(FencedException.class);
-        });
+        ledger.anyone("outer", () -> assertThatThrownBy(() -> ledger.leadSeparately("inner"))
+                .isInstanceOf(FencedException.class));
 
         assertThat(entries()).containsExactly("outer");
+    }
+
+    static class Tenants {
+        static final ThreadLocal<String> CURRENT = new ThreadLocal<>();
+
+        @Bean
+        static DataSource dataSource(@Value("${url}") String url, @Value("${other}") String other) {
+            AbstractRoutingDataSource routing = new AbstractRoutingDataSource() {
+                @Override
+                protected Object determineCurrentLookupKey() {
+                    return CURRENT.get();
+                }
+            };
+            routing.setDefaultTargetDataSource(new DriverManagerDataSource(other));
+            routing.setTargetDataSources(Map.of("own", new DriverManagerDataSource(url)));
+            routing.afterPropertiesSet();
+            return new LazyConnectionDataSourceProxy(routing);
+        }
+
+        @Bean
+        static JdbcTransactionManager transactionManager(DataSource source) {
+            return new JdbcTransactionManager(source);
+        }
+    }
+
+    @Test
+    void tenantThatIsChosenInsideTheTransaction_getsItsRow() throws Exception {
+        ConfigurableApplicationContext context = runLeader(application(Tenants.class, Guarded.class)
+                .properties("url=" + url, "other=" + database.url(database.createDatabase())));
+        TransactionTemplate template = new TransactionTemplate(context.getBean(JdbcTransactionManager.class));
+
+        context.getBean(Guarded.class)
+                .run(() -> template.executeWithoutResult(status -> {
+                    Tenants.CURRENT.set("own");
+                    try {
+                        new JdbcTemplate(context.getBean(DataSource.class)).update("INSERT INTO entry VALUES ('a')");
+                    } finally {
+                        Tenants.CURRENT.remove();
+                    }
+                }));
+
+        assertThat(entries()).containsExactly("a");
     }
 
     @Test
@@ -350,7 +418,7 @@ abstract class TransactionFixture extends ApplicationFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"false, false", "false, true", "true, false"})
+    @CsvSource({"false, false", "false, true", "true, false", "true, true"})
     void unsupportedManager_commitsOnlyWithALease(boolean isJoined, boolean isUnsynchronized) throws Exception {
         ConfigurableApplicationContext context = runLeader(application(Recording.class, Guarded.class));
         Recording manager = context.getBean(Recording.class);

@@ -12,14 +12,16 @@ import java.util.concurrent.TimeUnit;
 final class ConnectionAbort implements AutoCloseable {
     private final Connection connection;
     private final Leadership leadership;
+    private final FencePolicy policy;
     private final Leadership.Registration registration;
 
     /** Guarded by {@code this}. */
     private boolean isClosed;
 
-    ConnectionAbort(Connection connection, Leadership leadership) {
+    ConnectionAbort(Connection connection, Leadership leadership, FencePolicy policy) {
         this.connection = connection;
         this.leadership = leadership;
+        this.policy = policy;
         this.registration = leadership.closeOnEnd(this::abortUnlessClosedSoon);
     }
 
@@ -28,7 +30,7 @@ final class ConnectionAbort implements AutoCloseable {
         while (!isClosed && deadlineNanos - System.nanoTime() > 0) {
             TimeUnit.NANOSECONDS.timedWait(this, deadlineNanos - System.nanoTime());
         }
-        if (!isClosed) {
+        if (!isClosed && policy.abortsConnections(leadership)) {
             connection.abort(Runnable::run);
         }
     }

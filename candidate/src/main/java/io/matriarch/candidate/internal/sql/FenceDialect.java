@@ -37,6 +37,9 @@ sealed interface FenceDialect permits PostgresqlDialect, MariadbDialect {
 
     String quote(String identifier);
 
+    /** Returns the connection's user as GRANT expects it. */
+    String user(Statements sql) throws SQLException;
+
     int tableId(Statements sql, FenceTable table) throws SQLException;
 
     /** Creates a row unless it exists. Parameters: the token, the election. */

@@ -52,12 +52,16 @@ record FenceTable(FenceDialect dialect, String schema) {
             probe(sql);
         } catch (SQLException e) {
             throwIfUnavailable(e);
-            SQLException cause = Objects.requireNonNullElse(refusal, e);
+            if (refusal != null) {
+                e.addSuppressed(refusal);
+            }
             throw new SQLSyntaxErrorException(
-                    "Cannot create or write the table " + NAME + " (" + cause.getMessage() + "). Create it with:\n"
-                            + ddl(),
-                    cause.getSQLState(),
-                    cause);
+                    "Cannot write the table " + NAME + " (" + e.getMessage() + ")"
+                            + (refusal == null ? "" : " or create it (" + refusal.getMessage() + ")")
+                            + ". Have an administrator run:\n" + ddl() + "GRANT SELECT, INSERT, UPDATE ON " + name()
+                            + " TO " + dialect.user(sql) + ";\n",
+                    e.getSQLState(),
+                    e);
         }
     }
 

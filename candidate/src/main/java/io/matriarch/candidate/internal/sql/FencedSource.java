@@ -19,35 +19,25 @@ import javax.sql.DataSource;
  * up for the transaction. It borrows a connection and returns it.
  */
 public final class FencedSource {
-    /** Whether a takeover stores its token in {@code matriarch_fence}. Without a row, each commit is confirmed by the servers. */
-    public enum RowUse {
-        /** For locks, whose paths are unbounded. */
-        NEVER,
-        /** If the table exists or can be created. */
-        IF_AVAILABLE,
-        /** The takeover fails without the table. */
-        ALWAYS
-    }
-
     private final DataSource source;
-    private final RowUse rowUse;
+    private final FencePolicy policy;
 
     /** By JDBC URL. Located once, because the schema of later connections may follow a tenant. */
     private final Map<String, FenceTable> tables;
 
     /** Sends no statement. */
-    public FencedSource(DataSource source, RowUse rowUse) {
-        this(source, rowUse, new ConcurrentHashMap<>());
+    public FencedSource(DataSource source, FencePolicy policy) {
+        this(source, policy, new ConcurrentHashMap<>());
     }
 
-    private FencedSource(DataSource source, RowUse rowUse, Map<String, FenceTable> tables) {
+    private FencedSource(DataSource source, FencePolicy policy, Map<String, FenceTable> tables) {
         this.source = source;
-        this.rowUse = rowUse;
+        this.policy = policy;
         this.tables = tables;
     }
 
-    /** Returns a fence for the same tables that uses their rows differently. */
-    public FencedSource with(RowUse other) {
+    /** Returns a fence for the same tables with another policy. */
+    public FencedSource with(FencePolicy other) {
         return new FencedSource(source, other, tables);
     }
 
@@ -90,27 +80,33 @@ public final class FencedSource {
         }
     }
 
-    /** As {@link #prepare}, for a transaction that may not need the fence. A failure is ignored, and delays no later caller. */
+    /** As {@link #prepare}, for a transaction that may not need the fence. Concurrent callers share one attempt, and ignore its failure. */
     public void tryPrepare(Leadership leadership) {
-        Map<FencedSource, Boolean> prepared = TakeoverRecord.of(leadership).prepared;
+        TakeoverRecord record = TakeoverRecord.of(leadership);
+        if (record.prepared.containsKey(this)) {
+            return;
+        }
+        record.attempt.lock();
         try {
-            if (!prepared.containsKey(this)) {
+            if (!record.prepared.containsKey(this)) {
                 prepare(leadership);
             }
         } catch (SQLException | RuntimeException e) {
-            prepared.putIfAbsent(this, false);
+            record.prepared.putIfAbsent(this, false);
             System.getLogger("io.matriarch.candidate").log(Level.DEBUG, "The first fenced transaction tries again", e);
+        } finally {
+            record.attempt.unlock();
         }
     }
 
     /** Returns the fence for a transaction on {@code connection}, or an empty result before the takeover. Sends no statement. */
     public Optional<FencedTransaction> open(Connection connection, Leadership leadership, FencedTransaction.Kind kind)
             throws SQLException {
-        LeaseCheck.requireCurrent(leadership);
+        policy.requireMayBegin(leadership);
         Map<String, FenceKey> keys = TakeoverRecord.of(leadership).keys;
         String url = url(connection);
         return Optional.ofNullable(keys.get(url))
-                .map(key -> new FencedTransaction(connection, leadership, key, kind, () -> keys.remove(url)));
+                .map(key -> new FencedTransaction(connection, leadership, policy, key, kind, () -> keys.remove(url)));
     }
 
     /** Takes over the database of a connection that has no transaction of the application, unless that is done. */
@@ -120,13 +116,13 @@ public final class FencedSource {
         String url = url(idle);
         TakeoverRecord record = TakeoverRecord.of(leadership);
         record.lock.lock();
-        try (ConnectionAbort abort = new ConnectionAbort(idle, leadership)) {
-            LeaseCheck.requireCurrent(leadership);
+        try (ConnectionAbort abort = new ConnectionAbort(idle, leadership, policy)) {
+            policy.requireMayBegin(leadership);
             if (!record.keys.containsKey(url)) {
                 inAutoCommit(idle, sql -> {
                     FenceTable table = locate(sql, dialect);
                     boolean hasRow = usesRow(sql, table);
-                    Takeover takeover = new Takeover(sql, table, leadership);
+                    Takeover takeover = new Takeover(sql, table, leadership, policy);
                     record.keys.put(url, hasRow ? takeover.withRow() : takeover.withoutRow());
                 });
             }
@@ -136,14 +132,14 @@ public final class FencedSource {
     }
 
     private boolean usesRow(Statements sql, FenceTable table) throws SQLException {
-        if (rowUse == RowUse.NEVER) {
+        if (policy == FencePolicy.LOCK) {
             return false;
         }
         try {
             table.ensure(sql);
             return true;
         } catch (SQLSyntaxErrorException e) {
-            if (rowUse == RowUse.ALWAYS) {
+            if (policy == FencePolicy.TASK) {
                 throw e;
             }
             System.getLogger("io.matriarch.candidate").log(Level.DEBUG, "The servers confirm each commit instead", e);

@@ -32,14 +32,20 @@ public final class FencedTransaction implements AutoCloseable {
     private final ConnectionAbort abort;
     private boolean isMarked;
 
-    FencedTransaction(Connection connection, Leadership leadership, FenceKey key, Kind kind, Runnable onSuperseded) {
+    FencedTransaction(
+            Connection connection,
+            Leadership leadership,
+            FencePolicy policy,
+            FenceKey key,
+            Kind kind,
+            Runnable onSuperseded) {
         this.sql = new Statements(connection);
         this.leadership = leadership;
         this.key = key;
         this.dialect = key.table().dialect();
         this.kind = kind;
         this.onSuperseded = onSuperseded;
-        this.abort = new ConnectionAbort(connection, leadership);
+        this.abort = new ConnectionAbort(connection, leadership, policy);
     }
 
     /** Lets a successor find the transaction. Only the first call has an effect. */

@@ -24,12 +24,15 @@ public final class LeaseCheck {
         }
     }
 
-    /** Also accepts a leader that is stepping down, so that a deployment repeats no work. The caller's work must delay the handover. */
+    /**
+     * Also accepts a leader that is stepping down, so that a deployment repeats no work. The caller's work must delay the handover. The lease
+     * is not renewed meanwhile, so the servers must confirm the znode once it has run out.
+     */
     public static void requireExclusive(Leadership leadership) {
         if (!leadership.endReason().map(ORDERLY::contains).orElse(true)) {
             throw ended(leadership, null);
         }
-        if (leadership.timeToStop().isZero()) {
+        if (leadership.timeToStop().isZero() && !confirmZnode(leadership)) {
             throw rejection(leadership, "another candidate may lead by now", null);
         }
     }
@@ -37,16 +40,29 @@ public final class LeaseCheck {
     /** Also queries the servers, because a lease outlives a deleted znode. Without a response, the lease decides. */
     static void requireZnode(Leadership leadership) {
         requireExclusive(leadership);
+        if (!confirmZnode(leadership)) {
+            requireExclusive(leadership);
+        }
+    }
+
+    /** Returns false without a response. */
+    private static boolean confirmZnode(Leadership leadership) {
+        boolean isInterrupted = Thread.interrupted(); // by the end of the leadership
         try {
             leadership.multi(List.of());
+            return true;
         } catch (KeeperException.NoNodeException e) {
             throw rejection(leadership, "its znode was deleted", e);
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+            isInterrupted = true;
+            return false;
         } catch (KeeperException | UnsupportedOperationException e) {
-            System.getLogger("io.matriarch.candidate").log(System.Logger.Level.DEBUG, "Cannot confirm a znode", e);
+            return false;
+        } finally {
+            if (isInterrupted) {
+                Thread.currentThread().interrupt();
+            }
         }
-        requireExclusive(leadership);
     }
 
     /** Returns the exception for a transaction that did not reach its commit before its leadership ended. */

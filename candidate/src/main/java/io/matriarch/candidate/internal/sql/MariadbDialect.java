@@ -35,6 +35,13 @@ final class MariadbDialect implements FenceDialect {
     }
 
     @Override
+    public String user(Statements sql) throws SQLException {
+        String account = sql.text("SELECT CURRENT_USER()");
+        int at = account.lastIndexOf('@');
+        return quote(account.substring(0, at)) + "@" + quote(account.substring(at + 1));
+    }
+
+    @Override
     public int tableId(Statements sql, FenceTable table) {
         return 0;
     }

@@ -37,6 +37,11 @@ final class PostgresqlDialect implements FenceDialect {
     }
 
     @Override
+    public String user(Statements sql) throws SQLException {
+        return quote(sql.text("SELECT current_user"));
+    }
+
+    @Override
     public int tableId(Statements sql, FenceTable table) throws SQLException {
         return (int)
                 sql.number("SELECT ?::text::regclass::oid::int", table.name()).orElseThrow();

@@ -30,12 +30,14 @@ final class Takeover {
     private final Statements sql;
     private final FenceTable table;
     private final Leadership leadership;
+    private final FencePolicy policy;
     private final String path;
     private final long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
     private final Set<Long> terminated = new HashSet<>();
     private @Nullable SQLException refusal;
 
-    Takeover(Statements sql, FenceTable table, Leadership leadership) {
+    Takeover(Statements sql, FenceTable table, Leadership leadership, FencePolicy policy) {
+        this.policy = policy;
         this.sql = sql;
         this.table = table;
         this.leadership = leadership;
@@ -60,7 +62,7 @@ final class Takeover {
             } else if (stored.equals(OptionalLong.of(token))) {
                 return key;
             }
-            LeaseCheck.requireCurrent(leadership);
+            policy.requireMayBegin(leadership);
             if (holders.isEmpty() && !hasAdvanced) {
                 table.tryAdvance(sql, row.election(), token, stored.isEmpty());
                 hasAdvanced = true;
@@ -105,8 +107,8 @@ final class Takeover {
             throw new SQLTransientException(
                     "Cannot take over " + path + ": a transaction of a former holder is still open after "
                             + TIMEOUT_SECONDS
-                            + " s. End its database connection. To let a successor do that, give all instances the same"
-                            + " database user, or " + table.dialect().privilegeToTerminate() + ".",
+                            + " s. End its database connection. To let a successor do that, give all connections to this"
+                            + " database the same user, or " + table.dialect().privilegeToTerminate() + ".",
                     refusal);
         }
         LockSupport.parkNanos(RETRY_NANOS);

@@ -17,6 +17,9 @@ final class TakeoverRecord {
     /** Held during a takeover. */
     final ReentrantLock lock = new ReentrantLock();
 
+    /** Held during {@link FencedSource#tryPrepare}, so that further callers wait without a connection. */
+    final ReentrantLock attempt = new ReentrantLock();
+
     /** By JDBC URL, because a data source can route to several databases. */
     final Map<String, FenceKey> keys = new ConcurrentHashMap<>();
 
