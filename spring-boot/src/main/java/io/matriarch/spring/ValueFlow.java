@@ -20,7 +20,7 @@ import org.springframework.asm.Type;
  * the JVM, a {@code long} or a {@code double} takes two slots.
  */
 final class ValueFlow extends MethodVisitor {
-    /** What a slot certainly refers to. */
+    /** The certain referent of a slot. */
     enum Kind {
         /** The bean itself, not its proxy. */
         BEAN,

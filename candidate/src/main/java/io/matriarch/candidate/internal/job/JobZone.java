@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Gives a cron job one time zone. Each leader stores a zone that its schedule names. The zone of a host is stored only if the job has none,
- * and otherwise gives way to the stored one.
+ * and otherwise the stored one applies.
  */
 final class JobZone {
     private final Session session;

@@ -26,7 +26,7 @@ import org.apache.zookeeper.ZooKeeper;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The permits that other layouts hold on a semaphore's path. Each layout keeps them in another place, so no name makes it count ours.
+ * The permits that other layouts hold on a semaphore's path. Each layout keeps them in another place, so none counts those of another.
  *
  * <p>A caller looks for foreign permits after it has created its own, and gives that back if there are any. Of two such callers, at least
  * one sees the other. A holder therefore yields only to clients that do not look: Curator, kazoo and release 0.3.0. Thread-safe.
