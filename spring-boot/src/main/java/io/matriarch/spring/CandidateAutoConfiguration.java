@@ -35,7 +35,7 @@ import org.springframework.scheduling.config.ScheduledTaskHolder;
  * Configures {@link LeaderOnly} and {@link ScheduledOnce}. If {@code matriarch.candidate.servers} is set, it also provides an
  * {@link ElectionSession} and a {@link Candidacy}, and publishes each {@link io.matriarch.candidate.CandidacyEvent} in the context.
  *
- * <p>The instance joins its elections and starts its jobs when the application is ready. Unreachable servers do not delay startup. At
+ * <p>The instance joins its elections and starts its jobs when the application is ready. Unreachable servers do not prevent startup. At
  * shutdown, the instance leaves before any other bean stops. An application can replace either bean.
  *
  * <p>The rules for events, startup, shutdown, replaced beans, health and tests are in docs/reference/spring-boot.md.

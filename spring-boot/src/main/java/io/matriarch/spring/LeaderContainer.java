@@ -46,11 +46,9 @@ final class LeaderContainer {
         this.isWanted = isAutoStartup;
     }
 
-    /** @throws IllegalStateException if another instance has recorded another subscription */
-    void checkSubscription() {
-        if (subscription != null) {
-            subscription.atStartup();
-        }
+    /** As {@link SubscriptionCheck#atStartup}. */
+    boolean checkSubscription() {
+        return subscription == null || subscription.atStartup();
     }
 
     void takeOver(MethodInterceptor gate) {

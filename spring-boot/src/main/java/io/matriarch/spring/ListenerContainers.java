@@ -2,6 +2,7 @@ package io.matriarch.spring;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -57,14 +58,17 @@ final class ListenerContainers implements SmartLifecycle {
                         .collect(Collectors.toSet());
     }
 
-    /** Takes over the containers that are new. */
+    /** Takes over the containers that are new, in an order that is the same on all instances. */
     void adopt() {
-        for (BrokerContainer container : findAll()) {
+        List<BrokerContainer> all = findAll();
+        all.removeIf(container -> ListenerMethods.of(container.listener()).isEmpty());
+        all.sort(Comparator.comparing(container -> container
+                .durableSubscription()
+                .map(DurableSubscription::identity)
+                .orElse("")));
+        for (BrokerContainer container : all) {
             List<GuardedMethod> methods = ListenerMethods.of(container.listener());
-            if (!methods.isEmpty()) {
-                guard.election(methods.get(0).electionName())
-                        .ifPresent(election -> takeOver(container, methods, election));
-            }
+            guard.election(methods.get(0).electionName()).ifPresent(election -> takeOver(container, methods, election));
         }
     }
 
@@ -160,7 +164,11 @@ final class ListenerContainers implements SmartLifecycle {
         Stream.of(singletons.getSingletonNames())
                 .flatMap(name -> Stream.ofNullable(singletons.getSingleton(name)))
                 .forEach(this::refuseOtherContainers);
-        byMethod.values().stream().flatMap(List::stream).distinct().forEach(LeaderContainer::checkSubscription);
+        // Stops at the first check without a response, so that unreachable servers delay the startup only once.
+        boolean unused = byMethod.values().stream()
+                .flatMap(List::stream)
+                .distinct()
+                .allMatch(LeaderContainer::checkSubscription);
     }
 
     /** The containers have stopped with their elections. */

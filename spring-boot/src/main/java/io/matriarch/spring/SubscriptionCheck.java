@@ -32,12 +32,14 @@ final class SubscriptionCheck {
                 ContentStore.of(listener -> session.watchContent(path, listener).close());
     }
 
-    /** Fails the startup for another subscription. Unreachable servers do not, because {@link #beforeConsuming} follows. */
-    void atStartup() {
+    /** Fails the startup for another subscription. Returns false if the servers are unreachable; {@link #beforeConsuming} follows. */
+    boolean atStartup() {
         try {
             compare();
+            return true;
         } catch (KeeperException e) {
             LogFactory.getLog(getClass()).debug("Cannot read " + path + " yet", e);
+            return false;
         }
     }
 

@@ -63,6 +63,23 @@ class SubscriptionCheckTest extends ApplicationFixture {
         assertThat(run(member(property, "new")).isRunning()).isTrue();
     }
 
+    static class TwoGroups {
+        @LeaderOnly
+        @KafkaListener(id = "${first}", topics = "orders", groupId = "eu", autoStartup = "false")
+        @KafkaListener(id = "${second}", topics = "orders", groupId = "us", autoStartup = "false")
+        public void on(String order) {}
+    }
+
+    /** The registry lists its containers by their IDs, which Spring otherwise generates. */
+    @Test
+    void twoGroupsOfOneMethod_areRecognizedInAnyOrder() {
+        run(application(GroupListener.class, TwoGroups.class).properties("first=a", "second=b"))
+                .close();
+        assertThat(run(application(GroupListener.class, TwoGroups.class).properties("first=b", "second=a"))
+                        .isRunning())
+                .isTrue();
+    }
+
     @EnableRabbit
     static class BoundListener {
         @Bean

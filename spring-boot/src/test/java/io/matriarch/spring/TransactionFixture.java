@@ -195,6 +195,22 @@ abstract class TransactionFixture extends ApplicationFixture {
     }
 
     @Test
+    void callersTransaction_rollsBack_onceItNoLongerHoldsUpTheHandover() throws Exception {
+        ConfigurableApplicationContext context = runLeader(fenced());
+        Ledger ledger = context.getBean(Ledger.class);
+        rival(path);
+
+        assertThatThrownBy(() -> ledger.anyone("caller", () -> {
+                    ledger.lead("joined", () -> {});
+                    context.getBean(Candidacy.class).resign();
+                    journal.await("rival leads");
+                }))
+                .isInstanceOf(FencedException.class);
+
+        assertThat(entries()).isEmpty();
+    }
+
+    @Test
     void rejectedInnerTransaction_leavesTheSuspendedOneIntact() throws Exception {
         ConfigurableApplicationContext context = runLeader(fenced());
         Ledger ledger = context.getBean(Ledger.class);

@@ -18,7 +18,7 @@ public final class FencedTransaction implements AutoCloseable {
     /**
      * The facts about a transaction that only its manager knows.
      *
-     * @param isJoined whether it may have begun before the takeover
+     * @param isJoined whether it is a caller's, which may precede the takeover and outlast the guarded work
      * @param isFlushed whether all its statements precede {@link #verify}; those of JPA do not
      */
     public record Kind(boolean isJoined, boolean isFlushed) {}
@@ -75,6 +75,8 @@ public final class FencedTransaction implements AutoCloseable {
         } else if (stored.getAsLong() > leadership.fencingToken()) {
             onSuperseded.run();
             throw LeaseCheck.superseded(leadership, row, stored.getAsLong());
+        } else if (kind.isJoined() && !leadership.isCurrent()) { // a handover waits for it only for a while
+            LeaseCheck.requireZnode(leadership);
         } else {
             LeaseCheck.requireExclusive(leadership);
         }
