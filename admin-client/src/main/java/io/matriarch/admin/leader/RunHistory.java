@@ -24,11 +24,13 @@ import org.jspecify.annotations.Nullable;
  * The recorded runs of a job.
  *
  * @param runs oldest first
+ * @param hasInstances whether any instance takes part in the job; without one, a recorded run may have died
  * @param silent the run that blocks the job although its instance is dead or cut off, or null
  * @param problem why the runs cannot be read, or null
  */
 public record RunHistory(
         List<JobRun> runs,
+        boolean hasInstances,
         @Nullable SilentRun silent,
         @Nullable String problem) {
     /** Includes the outcomes that former leaders have reported and that no leader has merged yet. */
@@ -49,31 +51,31 @@ public record RunHistory(
                             .findFirst()
                             .orElse(run))
                     .toList();
-            return new RunHistory(runs, silentRun(client, job.path(), runs, watcher), null);
+            Stat instances = client.exists(ZnodePath.childOf(job.path(), JobState.INSTANCES), false);
+            boolean hasInstances = instances != null && instances.getNumChildren() > 0;
+            return new RunHistory(runs, hasInstances, silentRun(client, job.path(), runs, hasInstances, watcher), null);
         } catch (KeeperException.NoNodeException e) {
-            return new RunHistory(List.of(), null, null);
+            return new RunHistory(List.of(), false, null, null);
         } catch (KeeperException.NoAuthException e) {
-            return new RunHistory(List.of(), null, "Cannot read " + path + ": " + ResultCodes.text(e.code()) + ".");
+            return new RunHistory(
+                    List.of(), false, null, "Cannot read " + path + ": " + ResultCodes.text(e.code()) + ".");
         } catch (IllegalStateException e) {
-            return new RunHistory(List.of(), null, e.getMessage());
+            return new RunHistory(List.of(), false, null, e.getMessage());
         }
     }
 
     /** A run is silent if the job has no instances, or if a waiting leader has written {@code since} after the last renewal. */
     private static @Nullable SilentRun silentRun(
-            ZooKeeper client, String job, List<JobRun> runs, @Nullable Watcher watcher)
+            ZooKeeper client, String job, List<JobRun> runs, boolean hasInstances, @Nullable Watcher watcher)
             throws KeeperException, InterruptedException {
         if (runs.stream().noneMatch(run -> run.outcome() == JobRun.Outcome.RUNNING)) {
             return null;
         }
         try {
             Stat since = client.exists(ZnodePath.childOf(job, JobState.SINCE), watcher);
-            Stat instances = client.exists(ZnodePath.childOf(job, JobState.INSTANCES), false);
             Stat renewed = new Stat();
             byte[] data = client.getData(SilentRun.reservationPathOf(job), false, renewed);
-            boolean isSilent = instances == null
-                    || instances.getNumChildren() == 0
-                    || (since != null && since.getMzxid() > renewed.getMzxid());
+            boolean isSilent = !hasInstances || (since != null && since.getMzxid() > renewed.getMzxid());
             String text = data == null ? "" : new String(data, StandardCharsets.UTF_8);
             return SilentRun.of(job, runs, text, Instant.ofEpochMilli(renewed.getMtime()))
                     .filter(run -> isSilent && run.until().isAfter(Instant.now()))
@@ -127,7 +129,8 @@ public record RunHistory(
     }
 
     public String outcome(JobRun run) {
-        if (silent != null && silent.run().equals(run)) {
+        if ((silent != null && silent.run().equals(run))
+                || (!hasInstances && run.outcome() == JobRun.Outcome.RUNNING)) {
             return "unknown";
         }
         if (run.hasTimedOut()) {

@@ -236,6 +236,17 @@ class LeaderControlTest {
     }
 
     @Test
+    void runInProgress_isUnknown_whileTheJobHasNoInstance() throws Exception {
+        create("/runs");
+        String run = "2020-01-01T00:00:00Z 2020-01-01T00:00:01Z 0 running process 1 on lost\n";
+        client.setData(path + "/runs", run.getBytes(UTF_8), -1);
+
+        RunHistory history = RunHistory.read(client, new JobState(path, null), null);
+
+        assertThat(history.runs()).map(history::outcome).containsExactly("unknown");
+    }
+
+    @Test
     void run_namesTheReservationOfASilentInstance() throws Exception {
         create("/since", "/runs", "/reserved");
         String run = "2020-01-01T00:00:00Z 2020-01-01T00:00:01Z ";
