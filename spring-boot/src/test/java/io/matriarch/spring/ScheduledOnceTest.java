@@ -4,6 +4,7 @@ import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.matriarch.candidate.Candidacy;
 import io.matriarch.candidate.ElectionSession;
 import io.matriarch.candidate.JobRun;
 import io.matriarch.candidate.Leadership;
@@ -232,7 +233,7 @@ class ScheduledOnceTest extends ApplicationFixture {
                 run(withoutServers(FailsOnce.class, Guarded.class).properties("matriarch.candidate.unguarded=true"));
         assertThat(context.getBean(Guarded.class).leadership().orElseThrow().fencingToken())
                 .isZero();
-        assertThat(context.getBeansOfType(ElectionSession.class)).isEmpty();
+        assertThat(context.getBeansOfType(Candidacy.class)).isEmpty();
         journal.await("recovered");
     }
 
