@@ -44,7 +44,12 @@ class ElectStallTest {
         first.await("^signaled$");
         first.signal("CONT");
         assertThat(first.await("stalled|still running").group()).isEqualTo("stalled");
-        assertThat(first.await("^runs|still running").group()).isEqualTo("runs");
+        String daemon = first.await("^daemon \\d+$|still running").group();
+        assertThat(daemon).startsWith("daemon ");
+
+        // The fixture would kill the guard too, and leave this daemon behind.
+        first.process().destroyForcibly();
+        assertNextLeadsWithout(daemon.substring("daemon ".length()));
     }
 
     @Test
