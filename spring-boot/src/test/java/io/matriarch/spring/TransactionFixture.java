@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.matriarch.candidate.Candidacy;
+import io.matriarch.candidate.ElectionSession;
 import io.matriarch.candidate.EndReason;
 import io.matriarch.candidate.FencedException;
 import io.matriarch.candidate.Leadership;
@@ -194,8 +195,9 @@ abstract class TransactionFixture extends ApplicationFixture {
         assertThat(entries()).containsExactly("late", "outer", "soon");
     }
 
-    @Test
-    void callersTransaction_rollsBack_onceItNoLongerHoldsUpTheHandover() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void callersTransaction_rollsBack_onceItNoLongerHoldsUpTheHandover(boolean closesSession) throws Exception {
         ConfigurableApplicationContext context = runLeader(fenced());
         Ledger ledger = context.getBean(Ledger.class);
         rival(path);
@@ -204,6 +206,9 @@ abstract class TransactionFixture extends ApplicationFixture {
                     ledger.lead("joined", () -> {});
                     context.getBean(Candidacy.class).resign();
                     journal.await("rival leads");
+                    if (closesSession) { // the servers then cannot be queried
+                        context.getBean(ElectionSession.class).close();
+                    }
                 }))
                 .isInstanceOf(FencedException.class);
 

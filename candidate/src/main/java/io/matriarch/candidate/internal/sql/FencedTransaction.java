@@ -70,12 +70,12 @@ public final class FencedTransaction implements AutoCloseable {
             throw e;
         }
         FenceKey.Row row = key.row();
-        if (row == null || stored.isEmpty()) {
-            LeaseCheck.requireZnode(leadership);
-        } else if (stored.getAsLong() > leadership.fencingToken()) {
+        if (row != null && stored.isPresent() && stored.getAsLong() > leadership.fencingToken()) {
             onSuperseded.run();
             throw LeaseCheck.superseded(leadership, row, stored.getAsLong());
         } else if (kind.isJoined() && !leadership.isCurrent()) { // a handover waits for it only for a while
+            LeaseCheck.requireConfirmedZnode(leadership);
+        } else if (stored.isEmpty()) {
             LeaseCheck.requireZnode(leadership);
         } else {
             LeaseCheck.requireExclusive(leadership);

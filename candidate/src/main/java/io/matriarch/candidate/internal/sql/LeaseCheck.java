@@ -45,6 +45,14 @@ public final class LeaseCheck {
         }
     }
 
+    /** As {@link #requireZnode}, for work that may not have delayed the handover. Without a response, it is rejected. */
+    static void requireConfirmedZnode(Leadership leadership) {
+        requireExclusive(leadership);
+        if (!confirmZnode(leadership)) {
+            throw ended(leadership, null);
+        }
+    }
+
     /** Returns false without a response. */
     private static boolean confirmZnode(Leadership leadership) {
         boolean isInterrupted = Thread.interrupted(); // by the end of the leadership
