@@ -96,6 +96,11 @@ public final class ChildLists {
         return sizes.get(path);
     }
 
+    private int lossesOf(String path) {
+        Size known = sizeOf(path);
+        return known == null ? 0 : known.losses;
+    }
+
     private boolean isRecent(Size size) {
         return nanoClock.getAsLong() - size.atNanos < size.trustNanos;
     }
@@ -161,7 +166,7 @@ public final class ChildLists {
             long estimate = known == null || known.count == 0 || wasTooLarge
                     ? (long) count * ASSUMED_NAME_BYTES
                     : (long) count * known.bytes / known.count;
-            if (estimate > limit * 0.95 || wasTooLarge || (known != null && known.losses >= SUSPICIOUS_LOSSES)) {
+            if (estimate > limit * 0.95 || wasTooLarge || lossesOf(path) >= SUSPICIOUS_LOSSES) {
                 return false;
             }
             send();
@@ -213,10 +218,10 @@ public final class ChildLists {
         }
 
         private void send() {
+            int earlierLosses = lossesOf(path); // so that one disconnect counts once, however many lists are in flight
             BiConsumer<Code, @Nullable List<String>> answered = (code, names) -> {
                 if (code == Code.CONNECTIONLOSS) {
-                    Size known = sizeOf(path);
-                    remember(path, 0, 0, known == null ? 1 : known.losses + 1, TRUST_NANOS);
+                    remember(path, 0, 0, earlierLosses + 1, TRUST_NANOS);
                 }
                 finish(code, names);
             };

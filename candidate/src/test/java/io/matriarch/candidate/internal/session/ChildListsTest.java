@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -29,7 +30,18 @@ import org.junit.jupiter.api.io.TempDir;
 class ChildListsTest {
     private final AtomicInteger lossesLeft = new AtomicInteger();
     private final AtomicLong nanos = new AtomicLong();
-    private final ChildLists lists = new ChildLists(watcher -> new LossyClient(), Runnable::run, nanos::get);
+    private final AtomicInteger temporarySessions = new AtomicInteger();
+    private final ChildLists lists = new ChildLists(
+            watcher -> {
+                temporarySessions.incrementAndGet();
+                return new LossyClient();
+            },
+            Runnable::run,
+            nanos::get);
+
+    /** Reports a lost reply. */
+    private Executor losses = Runnable::run;
+
     private ApacheServer server;
     private ZooKeeper client;
 
@@ -50,7 +62,7 @@ class ChildListsTest {
         @Override
         public void getChildren(String path, boolean watch, AsyncCallback.ChildrenCallback callback, Object context) {
             if (lossesLeft.getAndDecrement() > 0) {
-                callback.processResult(Code.CONNECTIONLOSS.intValue(), path, context, null);
+                losses.execute(() -> callback.processResult(Code.CONNECTIONLOSS.intValue(), path, context, null));
             } else {
                 super.getChildren(path, watch, callback, context);
             }
@@ -79,6 +91,20 @@ class ChildListsTest {
     void fewLosses_doNotMakeAShortListTooLarge() throws Exception {
         lossesLeft.set(5);
         assertThat(List.of(list(), list(), list())).containsExactly(Code.CONNECTIONLOSS, Code.CONNECTIONLOSS, Code.OK);
+    }
+
+    @Test
+    void listsThatOneDisconnectLoses_openNoTemporarySession() throws Exception {
+        List<Runnable> inFlight = new ArrayList<>();
+        losses = inFlight::add;
+        lossesLeft.set(3);
+        for (int i = 0; i < 3; i++) {
+            lists.list(client, "/", 1, (code, names) -> {});
+        }
+        assertThat(inFlight).hasSize(3).allSatisfy(Runnable::run);
+
+        assertThat(list()).isEqualTo(Code.OK);
+        assertThat(temporarySessions).hasValue(0);
     }
 
     @Test
