@@ -26,6 +26,7 @@ import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every addition counts once, on Apache's real server. */
@@ -138,6 +139,24 @@ class CounterTest extends TwoSessions {
             assertThat(sign * value).isGreaterThan(sign * last);
             last = value;
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'1,1,1,1,1,1,-1', 2", "'-1,-1,-1,-1,-1,-1,1', -2", "'100,-1', 100", "'100,-1,-1,-1,1', 100"})
+    void counterThatWentBothWays_continuesFromItsLastValueAfterARestore(String additions, long restored)
+            throws Exception {
+        Counter counter = one.counter("/counts/g");
+        long last = 0;
+        for (String number : additions.split(",", -1)) {
+            last = counter.add(Long.parseLong(number));
+        }
+        BlockingRequests calls = new BlockingRequests(Internals.of(two));
+        await().until(() -> calls.children("/counts/g").isEmpty());
+        calls.multi(List.of(Op.delete("/counts/g", -1))).isOk();
+        calls.make(
+                "/counts/g", ByteBuffer.allocate(Long.BYTES).putLong(restored).array());
+
+        assertThat(counter.get()).isEqualTo(last);
     }
 
     @Test

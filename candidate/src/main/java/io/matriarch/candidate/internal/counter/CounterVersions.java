@@ -22,35 +22,35 @@ final class CounterVersions {
      * One version of one incarnation of a znode.
      *
      * @param plainWrites grows with each write that had no receipt. Only differences matter
-     * @param isFalling whether the last change that this session has seen lowered the value
+     * @param trend the rises minus the falls that this session has seen. The latest change breaks a tie
      */
-    record Version(long czxid, int number, int plainWrites, long value, boolean isFalling) {
+    record Version(long czxid, int number, int plainWrites, long value, long trend) {
         static Version of(Stat stat, long value) {
             // The cversion counts created and deleted children, so adding those that remain counts each receipt twice.
             int plainWrites = 2 * stat.getVersion() - stat.getCversion() - stat.getNumChildren();
-            return new Version(stat.getCzxid(), stat.getVersion(), plainWrites, value, false);
+            return new Version(stat.getCzxid(), stat.getVersion(), plainWrites, value, 0);
         }
 
         Version next(long nextValue) {
-            return new Version(czxid, number + 1, plainWrites, nextValue, nextValue < value);
+            return new Version(czxid, number + 1, plainWrites, nextValue, trendAt(nextValue));
         }
 
         boolean follows(Version earlier) {
             return czxid == earlier.czxid && number - earlier.number >= 0;
         }
 
-        /** Whether a counter with this value would pass through values that it has had. */
+        /** Whether this value is beyond {@code other}, in the direction in which the counter mostly moves. */
         boolean isAheadOf(long other) {
-            return isFalling ? value < other : value > other;
+            return trend < 0 ? value < other : value > other;
         }
 
         private Version after(Version earlier) {
-            return new Version(
-                    czxid,
-                    number,
-                    plainWrites,
-                    value,
-                    value == earlier.value ? earlier.isFalling : value < earlier.value);
+            return new Version(czxid, number, plainWrites, value, earlier.trendAt(value));
+        }
+
+        private long trendAt(long nextValue) {
+            int step = Long.compare(nextValue, value);
+            return trend + step == 0 ? step : trend + step;
         }
     }
 

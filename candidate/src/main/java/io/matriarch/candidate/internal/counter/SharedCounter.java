@@ -110,7 +110,7 @@ public final class SharedCounter {
         versions.replace(path, known, found);
         session.warn("The counter at " + path
                 + " has lost additions, because it was deleted or the servers' data was restored or lost."
-                + " It continues from " + found.value() + ". This session repeats no number, but others may have.");
+                + " It continues from " + found.value() + ". Other sessions may have returned numbers again.");
     }
 
     private CounterVersions.Version versionOf(BlockingRequests.Znode znode) {
