@@ -104,7 +104,7 @@ public record RunHistory(
             return Optional.of(silent.message());
         }
         return runs.stream()
-                .filter(run -> run.outcome() == JobRun.Outcome.RUNNING)
+                .filter(run -> hasInstances && run.outcome() == JobRun.Outcome.RUNNING)
                 .reduce((earlier, later) -> later)
                 .map(run -> "A run has been in progress since " + run.begun().truncatedTo(ChronoUnit.SECONDS) + ".");
     }

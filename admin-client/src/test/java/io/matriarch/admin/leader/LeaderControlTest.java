@@ -244,6 +244,7 @@ class LeaderControlTest {
         RunHistory history = RunHistory.read(client, new JobState(path, null), null);
 
         assertThat(history.runs()).map(history::outcome).containsExactly("unknown");
+        assertThat(history.inProgress()).isEmpty();
     }
 
     @Test
