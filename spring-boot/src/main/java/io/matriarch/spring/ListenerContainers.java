@@ -1,9 +1,9 @@
 package io.matriarch.spring;
 
+import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -36,9 +36,6 @@ final class ListenerContainers implements SmartLifecycle {
     /** Guarded by {@code this}. */
     private final Set<BrokerContainer> adopted = new HashSet<>();
 
-    /** Guarded by {@code this}. */
-    private final Map<String, Integer> countsByListener = new HashMap<>();
-
     private volatile boolean isRunning;
 
     ListenerContainers(Guard guard) {
@@ -67,12 +64,13 @@ final class ListenerContainers implements SmartLifecycle {
                 .map(DurableSubscription::identity)
                 .orElse("")));
         for (BrokerContainer container : all) {
-            List<GuardedMethod> methods = ListenerMethods.of(container.listener());
-            guard.election(methods.get(0).electionName()).ifPresent(election -> takeOver(container, methods, election));
+            guard.election(ListenerMethods.of(container.listener()).get(0).electionName())
+                    .ifPresent(election -> takeOver(container, all, election));
         }
     }
 
-    private synchronized void takeOver(BrokerContainer container, List<GuardedMethod> methods, Election election) {
+    private synchronized void takeOver(BrokerContainer container, List<BrokerContainer> all, Election election) {
+        List<GuardedMethod> methods = ListenerMethods.of(container.listener());
         GuardedMethod first = methods.get(0);
         if (methods.stream().anyMatch(method -> !method.electionName().equals(first.electionName()))) {
             String problem =
@@ -85,7 +83,7 @@ final class ListenerContainers implements SmartLifecycle {
         SubscriptionCheck subscription = container
                 .durableSubscription()
                 .map(own -> new SubscriptionCheck(
-                        guard.session(), election.ownPath(), numbered(first, own), first.method(), own))
+                        guard.session(), election.ownPath(), keyOf(container, all), first.method(), own))
                 .orElse(null);
         LeaderContainer managed = new LeaderContainer(container, first.method(), election, subscription, () -> findAll()
                 .contains(container));
@@ -94,11 +92,24 @@ final class ListenerContainers implements SmartLifecycle {
         managed.takeOver(delivery -> new HandlerCall(first, container.dispatcher(), guard).enter(delivery::proceed));
     }
 
-    /** One method can have several subscriptions of a topic. */
-    private synchronized String numbered(GuardedMethod method, DurableSubscription subscription) {
-        String listener = method.method().getDeclaringClass().getName() + "."
-                + method.method().getName() + " " + subscription.topic();
-        return listener + " " + countsByListener.merge(listener, 1, Integer::sum);
+    /**
+     * One method can have several subscriptions of a topic. Their number is part of the key, so that a version with more or fewer of them
+     * has records of its own.
+     */
+    private static String keyOf(BrokerContainer container, List<BrokerContainer> all) {
+        String listener = listenerOf(container);
+        List<BrokerContainer> siblings =
+                all.stream().filter(other -> listenerOf(other).equals(listener)).toList();
+        return listener + " " + (siblings.indexOf(container) + 1) + " of " + siblings.size();
+    }
+
+    private static String listenerOf(BrokerContainer container) {
+        Method method = ListenerMethods.of(container.listener()).get(0).method();
+        return method.getDeclaringClass().getName() + "." + method.getName() + " "
+                + container
+                        .durableSubscription()
+                        .map(DurableSubscription::topic)
+                        .orElse("");
     }
 
     private void refuseHandoverProblem(BrokerContainer container) {

@@ -39,7 +39,7 @@ final class SubscriptionCheck {
             return true;
         } catch (KeeperException e) {
             LogFactory.getLog(getClass()).debug("Cannot read " + path + " yet", e);
-            return false;
+            return e.code() != KeeperException.Code.REQUESTTIMEOUT;
         }
     }
 

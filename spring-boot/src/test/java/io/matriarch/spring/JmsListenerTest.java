@@ -1,5 +1,6 @@
 package io.matriarch.spring;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.candidate.Candidacy;
@@ -10,6 +11,7 @@ import jakarta.jms.JMSException;
 import jakarta.jms.MessageListener;
 import jakarta.jms.TextMessage;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -21,11 +23,13 @@ import org.apache.activemq.command.ActiveMQTopic;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.data.ACL;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -33,8 +37,10 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.jms.annotation.EnableJms;
 import org.springframework.jms.annotation.JmsListener;
+import org.springframework.jms.annotation.JmsListenerConfigurer;
 import org.springframework.jms.config.DefaultJmsListenerContainerFactory;
 import org.springframework.jms.config.JmsListenerEndpointRegistry;
+import org.springframework.jms.config.SimpleJmsListenerEndpoint;
 import org.springframework.jms.connection.CachingConnectionFactory;
 import org.springframework.jms.connection.SingleConnectionFactory;
 import org.springframework.jms.core.JmsTemplate;
@@ -406,6 +412,60 @@ class JmsListenerTest extends BrokerFixture {
 
         journal.await("second 1");
         assertThat(warnings()).isEmpty();
+    }
+
+    /** One method with a subscription for each of the names in a property. */
+    @EnableJms
+    static class SeveralSubscriptions implements MessageListener {
+        @Bean
+        static JmsListenerConfigurer endpoints(
+                MessageListener listener, @Value("${queue}") String topic, @Value("${names}") String[] names) {
+            return registrar -> {
+                for (String name : names) {
+                    SimpleJmsListenerEndpoint endpoint = new SimpleJmsListenerEndpoint();
+                    endpoint.setId(name);
+                    endpoint.setDestination(topic);
+                    endpoint.setSubscription(name);
+                    endpoint.setMessageListener(listener);
+                    registrar.registerEndpoint(
+                            endpoint, TwoTopics.durable(new ActiveMQConnectionFactory(URL), topic + name));
+                }
+            };
+        }
+
+        @LeaderOnly
+        @Override
+        public void onMessage(jakarta.jms.Message message) {}
+    }
+
+    private SpringApplicationBuilder subscribing(String names) {
+        return application(SeveralSubscriptions.class).properties("queue=" + queue, "names=" + names);
+    }
+
+    @Test
+    void subscriptionsOfOneMethod_canBeAddedAndRemoved_butNotReplaced() throws Exception {
+        for (String names : List.of("b", "a,b", "a,b,c", "b")) {
+            ConfigurableApplicationContext version = run(subscribing(names));
+            awaitConnected(queue + "b");
+            version.close();
+        }
+        assertThat(startupFailure(subscribing("b,d"))).contains("same client ID");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"'a'", "'b'"})
+    void unreadableRecord_doesNotSkipTheCheckOfAnotherSubscription(String unreadable) throws Exception {
+        run(subscribing("a,b")).close();
+        ZooKeeper client = closeLater(new ZooKeeper(ensemble.connectString(), 10_000, event -> {}));
+        List<ACL> adminOnly = Collections.singletonList(new ACL(ZooDefs.Perms.ADMIN, ZooDefs.Ids.ANYONE_ID_UNSAFE));
+        for (String name : client.getChildren(path, false)) {
+            if (name.startsWith("subscription.")
+                    && new String(client.getData(path + "/" + name, false, null), UTF_8).endsWith(unreadable)) {
+                client.setACL(path + "/" + name, adminOnly, -1);
+            }
+        }
+
+        assertThat(startupFailure(subscribing("c,d"))).contains("same client ID");
     }
 
     static class PlainListener implements MessageListener {
