@@ -61,7 +61,7 @@ final class JobZone {
         ZoneId zone = parse(zonePath, stored);
         if (!zone.equals(last) && !zone.getRules().equals(zoned.zone().getRules())) {
             session.warn("The job at " + path + " runs in its stored time zone " + zone + ", not in this host's zone "
-                    + zoned.zone() + ". To choose its zone, name one in the schedule.");
+                    + zoned.zone() + ". To choose its zone, name one in the schedule by its ID.");
         }
         used = zone;
         return zoned.withZone(zone);
