@@ -48,7 +48,7 @@ public final class HeldLock implements AutoCloseable {
         return grant.whenReleased();
     }
 
-    /** Releases the lock. Waits until its znode is deleted, for at most a session timeout. */
+    /** Releases the lock. Close a lost one too. Waits until its znode is deleted, for at most a session timeout. */
     @Override
     public void close() {
         grant.close();

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Elections, locks and semaphores yield to a client that ignores their layout, and to no other child of their path. */
 @Timeout(90)
@@ -111,7 +112,35 @@ class ForeignZnodesTest extends TwoSessions {
                     .isEmpty();
         }
         foreign.close();
+        mutex.close();
         assertThat(session.lock("/mutex").tryAcquire(TIMEOUT)).isPresent();
+    }
+
+    /** The holder is not interrupted, so it may still be in its critical section. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void lostLockOrPermit_excludesOwnClients_untilItIsClosed(boolean isPermit) throws Exception {
+        HeldLock held = isPermit
+                ? one.semaphore("/path", 1).tryAcquire(TIMEOUT).orElseThrow()
+                : one.lock("/path").acquire();
+        create(
+                "/path/" + HEX + (isPermit ? "" : "__lock__"),
+                isPermit ? CreateMode.EPHEMERAL : CreateMode.EPHEMERAL_SEQUENTIAL);
+        await().until(() -> !held.isHeld());
+        foreign.close();
+
+        Duration brief = Duration.ofMillis(500);
+        assertThat(
+                        isPermit
+                                ? two.semaphore("/path", 1).tryAcquire(brief)
+                                : two.lock("/path").tryAcquire(brief))
+                .isEmpty();
+        held.close();
+        assertThat(
+                        isPermit
+                                ? two.semaphore("/path", 1).tryAcquire(TIMEOUT)
+                                : two.lock("/path").tryAcquire(TIMEOUT))
+                .isPresent();
     }
 
     @ParameterizedTest
@@ -130,6 +159,7 @@ class ForeignZnodesTest extends TwoSessions {
         create("/sem/" + permit, CreateMode.EPHEMERAL);
 
         await().until(() -> !held.isHeld());
+        held.close();
         assertThat(semaphore.tryAcquire(Duration.ZERO)).isEmpty();
         FutureTask<Optional<HeldLock>> waiter = new FutureTask<>(() -> semaphore.tryAcquire(TIMEOUT));
         new Thread(waiter).start();
@@ -170,6 +200,7 @@ class ForeignZnodesTest extends TwoSessions {
         create("/lock/" + permit, CreateMode.EPHEMERAL);
 
         await().until(() -> !held.isHeld());
+        held.close();
         assertThat(session.lock("/lock").tryAcquire(Duration.ZERO)).isEmpty();
         FutureTask<Optional<HeldLock>> waiter =
                 new FutureTask<>(() -> session.lock("/lock").tryAcquire(TIMEOUT));

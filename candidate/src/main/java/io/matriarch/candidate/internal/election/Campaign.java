@@ -455,7 +455,7 @@ final class Campaign {
 
     /** Rejoins at the end of the queue, where the rival blocks this candidate like any other predecessor. */
     private void yieldToRival(String mismatch) {
-        resign(new Lease.End(EndReason.ZNODE_LOST, "a client with another layout does not wait for it"), 0, null);
+        resign(Lease.End.YIELDED, 0, null);
         warnOfMismatch(mismatch);
     }
 

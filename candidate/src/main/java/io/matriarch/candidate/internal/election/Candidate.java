@@ -50,7 +50,7 @@ public final class Candidate implements AutoCloseable {
     /** Null if operators cannot move this leadership. */
     private final CandidacyBuilder.@Nullable Task drain;
 
-    private final boolean hasTokens;
+    private final CampaignGoal goal;
     private final Problems.Slot problem;
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private final CompletableFuture<String> refused = new CompletableFuture<>();
@@ -59,6 +59,9 @@ public final class Candidate implements AutoCloseable {
 
     /** Completes when the first leadership ends, which may be long before the znode can be deleted. */
     private final CompletableFuture<Void> steppedDown = new CompletableFuture<>();
+
+    /** Completes when the owner closes this candidate. */
+    private final CompletableFuture<Void> released = new CompletableFuture<>();
 
     private final SessionListener sessionEvents = new SessionEvents();
     private final CampaignEffect.Handler effects = new Effects();
@@ -99,7 +102,7 @@ public final class Candidate implements AutoCloseable {
         publisher = new ContentPublisher(session, options.content());
         waiting = new LeadershipWaiters(session.userThreads());
         CampaignSettings settings = options.settings(session, isSessionOwn);
-        hasTokens = settings.goal() != CampaignGoal.MEMBERSHIP;
+        goal = settings.goal();
         drain = options.drain();
         problem = session.problems().newSlot();
         rivals = options.rivals(session, settings);
@@ -285,6 +288,7 @@ public final class Candidate implements AutoCloseable {
     /** Leaves the election without waiting. */
     public CompletableFuture<Void> closeAsync() {
         revoke(Lease.End.CLOSED);
+        released.complete(null);
         if (!submit(new CampaignEvent.CloseRequested())) {
             closed.complete(null); // the session is already closed
         }
@@ -394,7 +398,9 @@ public final class Candidate implements AutoCloseable {
             held = null;
             steppedDown.complete(null);
             Lease ended = (Lease) down.leadership();
-            work.add(ended, listener.deliverEnd(ended, event));
+            CompletableFuture<Void> returned = listener.deliverEnd(ended, event);
+            // Nothing interrupts the holder of a lock, and its znode still excludes the clients that wait for it.
+            work.add(ended, goal == CampaignGoal.LEAD_ONCE && ended.hasYielded() ? released : returned);
             stopWatching();
             return;
         } else if (event instanceof CandidacyEvent.Entered entered) {
@@ -521,7 +527,9 @@ public final class Candidate implements AutoCloseable {
     private final class SessionEvents implements SessionListener {
         @Override
         public void connected(long sessionId, int millis) {
-            String refusal = hasTokens ? session.services().dataLoss().refusal() : null;
+            String refusal = goal != CampaignGoal.MEMBERSHIP
+                    ? session.services().dataLoss().refusal()
+                    : null;
             if (refusal == null) {
                 handle(new CampaignEvent.Connected(sessionId, millis));
             } else {

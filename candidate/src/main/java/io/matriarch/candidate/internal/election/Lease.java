@@ -65,6 +65,7 @@ final class Lease implements Leadership {
                 new End(EndReason.LEASE_EXPIRED, "the lease was not renewed for half of the session timeout");
         static final End CLOSED = new End(EndReason.CLOSED, "the candidacy was closed");
         static final End RESIGNED = new End(EndReason.RESIGNED, "it resigned");
+        static final End YIELDED = new End(EndReason.ZNODE_LOST, "a client with another layout does not wait for it");
     }
 
     /**
@@ -115,6 +116,10 @@ final class Lease implements Leadership {
         isEnded = true;
         end = end == null ? cause : end;
         return end;
+    }
+
+    synchronized boolean hasYielded() {
+        return End.YIELDED.equals(end);
     }
 
     /** Ends the leadership for the application, on any thread. The caller must then make the campaign end it. */

@@ -87,7 +87,10 @@ final class ListenerCalls {
         if (task != null && task.isRunning(lease)) {
             return "its task has ignored the interrupt";
         }
-        return lease.resources().isClosing() ? "a resource is still being closed" : "its listener has not returned";
+        if (lease.resources().isClosing()) {
+            return "a resource is still being closed";
+        }
+        return listener == null ? "its holder has not closed it" : "its listener has not returned";
     }
 
     /** Runs on the listener's executor. A leader whose work could not start resigns. */

@@ -82,6 +82,7 @@ public final class Permits {
             if (taken.get().isHeld()) {
                 return taken;
             }
+            taken.get().undo();
             if (limit.isOver()) {
                 return Optional.empty();
             }

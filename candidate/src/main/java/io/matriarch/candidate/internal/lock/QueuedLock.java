@@ -79,6 +79,7 @@ public final class QueuedLock {
             if (held.isEmpty() || held.get().isHeld()) {
                 return held;
             }
+            held.get().undo();
             if (!limit.allowsReply()) {
                 return Optional.empty();
             }
