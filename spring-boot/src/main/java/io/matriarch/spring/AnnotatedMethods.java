@@ -81,7 +81,7 @@ record AnnotatedMethods(Map<Method, LeaderOnly> guarded, Map<Method, ScheduledOn
             }
         }
         if (!guarded.isEmpty() || onClass != null) {
-            new SelfInvocations(type, guarded)
+            new SelfInvocations(bean, guarded)
                     .reject(
                             List.of(methodsOf(type)),
                             one -> isCalledBySpring(type, one) || isInitOrDestroyMethod(bean, one));

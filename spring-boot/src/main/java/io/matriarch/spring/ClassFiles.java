@@ -4,15 +4,18 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Method;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 import org.springframework.asm.ClassReader;
 import org.springframework.asm.ClassVisitor;
+import org.springframework.asm.FieldVisitor;
 import org.springframework.asm.MethodVisitor;
 import org.springframework.asm.Opcodes;
 import org.springframework.asm.SpringAsmInfo;
@@ -44,7 +47,7 @@ final class ClassFiles {
     }
 
     /** @param methods the access flags of each method */
-    private record ClassFile(ClassReader reader, Map<Member, Integer> methods) {}
+    private record ClassFile(ClassReader reader, Map<Member, Integer> methods, Set<String> fields) {}
 
     ClassFiles(Class<?> origin) {
         this.origin = origin;
@@ -78,6 +81,30 @@ final class ClassFiles {
                 .map(method::in)
                 .filter(one -> !hasFlag(one, Opcodes.ACC_ABSTRACT).orElse(true))
                 .findFirst();
+    }
+
+    /** Returns the field's name with the class that declares it. An instruction may name a subclass. */
+    String resolveField(String owner, String name) {
+        return hierarchy(owner).stream()
+                        .filter(one -> file(one)
+                                .filter(file -> file.fields().contains(name))
+                                .isPresent())
+                        .findFirst()
+                        .orElse(owner)
+                + "." + name;
+    }
+
+    /** Whether the type is an interface with one abstract method. */
+    boolean isFunctional(String type) {
+        return isInterface(type)
+                && hierarchy(type).stream()
+                                .flatMap(one -> declared(one, Opcodes.ACC_STATIC).stream())
+                                .map(method -> method.in(type))
+                                .filter(method -> resolve(method).isEmpty())
+                                .map(Member::name)
+                                .distinct()
+                                .count()
+                        == 1;
     }
 
     boolean isInterface(String type) {
@@ -114,8 +141,15 @@ final class ClassFiles {
             if (bytecode == null) {
                 return Optional.empty();
             }
-            ClassFile file = new ClassFile(new ClassReader(bytecode), new LinkedHashMap<>());
+            ClassFile file = new ClassFile(new ClassReader(bytecode), new LinkedHashMap<>(), new HashSet<>());
             ClassVisitor collector = new ClassVisitor(SpringAsmInfo.ASM_VERSION) {
+                @Override
+                public @Nullable FieldVisitor visitField(
+                        int access, String name, String descriptor, String signature, Object value) {
+                    file.fields().add(name);
+                    return null;
+                }
+
                 @Override
                 public @Nullable MethodVisitor visitMethod(
                         int access, String name, String descriptor, String signature, String[] thrown) {

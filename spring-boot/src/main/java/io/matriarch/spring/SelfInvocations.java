@@ -21,9 +21,11 @@ import org.springframework.asm.Type;
 /**
  * Rejects calls of {@link LeaderOnly} methods through {@code this}, which bypass the bean's proxy, unless they run inside a guarded call of
  * the same election. Follows {@code this} from each method that other code can call, through helpers, lambdas, fields and inner classes.
+ * The new object in a {@code @Bean} method has no proxy either, and is followed like {@code this}.
  *
- * <p>A lambda or an object that holds {@code this} is assumed to run wherever it is passed to other code. If that code is a scheduler or an
- * executor, it runs outside any guard. The analysis loses {@code this} in collections, static fields and reflection.
+ * <p>A lambda or an object that holds {@code this} is assumed to run wherever it is passed to other code as a callback. It is assumed to
+ * run outside any guard if that code is a scheduler or an executor, or if the analysis loses it: in an array, a static field, a parameter
+ * of type {@code Object} such as a collection's, or the result of a callback.
  */
 final class SelfInvocations {
     /** The types that run their arguments later or on another thread. */
@@ -37,10 +39,8 @@ final class SelfInvocations {
             "org/springframework/scheduling/TaskScheduler",
             "org/springframework/scheduling/config/ScheduledTaskRegistrar");
 
-    /** A method that returns one of these is assumed to wrap its argument. */
-    private static final Set<String> TASKS = Set.of("java/lang/Runnable", "java/util/concurrent/Callable");
-
     private final Class<?> type;
+    private final @Nullable Member factory;
     private final Map<Method, LeaderOnly> guarded;
     private final Map<Member, Method> guardedCode = new HashMap<>();
 
@@ -55,13 +55,15 @@ final class SelfInvocations {
     private final Map<String, Value> fields = new HashMap<>();
     private final Map<Invocation, Value> results = new HashMap<>();
     private final Set<Member> reached = new HashSet<>();
+    private final Set<Closure> lost = new HashSet<>();
 
     /** @param election the election under whose guard the method runs, or null */
     private record Invocation(
             Member method, List<Value> arguments, @Nullable String election, boolean isCallbackTask) {}
 
-    SelfInvocations(Class<?> type, Map<Method, LeaderOnly> guarded) {
-        this.type = type;
+    SelfInvocations(BeanClass bean, Map<Method, LeaderOnly> guarded) {
+        this.type = bean.type();
+        this.factory = Optional.ofNullable(bean.factory()).map(Member::of).orElse(null);
         this.guarded = guarded;
         this.files = new ClassFiles(type);
         this.hierarchy = files.hierarchy(Type.getInternalName(type));
@@ -76,6 +78,9 @@ final class SelfInvocations {
         List<Method> helpers = new ArrayList<>();
         List<Member> entries = new ArrayList<>(files.declared(hierarchy.get(0), 0));
         entries.removeIf(member -> !member.isConstructor());
+        if (factory != null) {
+            entries.add(factory);
+        }
         for (Method method : methods) {
             if (Modifier.isStatic(method.getModifiers())) {
                 continue;
@@ -94,22 +99,28 @@ final class SelfInvocations {
                 entries.add(code);
             }
         }
+        enterAll(entries);
+        // A helper without a caller here has one elsewhere, such as a framework.
+        helpers.stream().map(Member::of).filter(one -> !reached.contains(one)).forEach(entries::add);
+        enterAll(entries);
+    }
+
+    private void enterAll(List<Member> entries) {
         Map<String, Value> before;
         do { // a method can read a field that a later one writes
             before = Map.copyOf(fields);
             results.clear();
+            lost.clear();
             entries.forEach(this::enter);
         } while (!fields.equals(before));
-        // A helper without a caller here has one elsewhere, such as a framework.
-        helpers.stream().map(Member::of).filter(one -> !reached.contains(one)).forEach(this::enter);
     }
 
     private void enter(Member entry) {
         Method method = guardedCode.get(entry);
         Caller caller = new Caller(entry, method == null ? null : electionOf(method), false);
-        Value result = caller.follow(entry, List.of(Value.BEAN));
+        Value result = caller.follow(entry, entry.equals(factory) ? List.of() : List.of(Value.BEAN));
         if (!combinators.contains(entry)) {
-            caller.escape(result);
+            caller.lose(result);
         }
     }
 
@@ -153,10 +164,9 @@ final class SelfInvocations {
                 return known;
             }
             reached.add(code);
-            ValueFlow flow = new ValueFlow(arguments, this);
-            files.visit(code, flow);
-            results.put(invocation, flow.result());
-            return flow.result();
+            Value result = ValueFlow.follow(files, code, arguments, this);
+            results.put(invocation, result);
+            return result;
         }
 
         private Value call(Member method, boolean isVirtual, List<Value> arguments) {
@@ -181,16 +191,26 @@ final class SelfInvocations {
         }
 
         private String problem() {
+            if (entry.equals(factory)) {
+                return Type.getObjectType(entry.owner()).getClassName() + "." + entry.name()
+                        + "() calls, schedules or stores it on the new object, which bypasses the guard. Move that line to another"
+                        + " bean, and inject " + type.getSimpleName() + " there.";
+            }
             return (entry.isConstructor()
                             ? "the constructor of " + type.getName()
                             : type.getName() + "." + entry.name() + "()")
-                    + " calls or schedules it through 'this', which bypasses the guard. Add the field '@Lazy @Autowired "
+                    + " calls, schedules or stores it through 'this', which bypasses the guard. Add the field '@Lazy @Autowired "
                     + type.getSimpleName()
                     + " self;' and use 'self' instead of 'this', or move the method to another bean.";
         }
 
         @Override
         public Value invoke(int opcode, Member method, List<Value> arguments) {
+            if (entry.equals(factory)
+                    && method.isConstructor()
+                    && method.owner().equals(hierarchy.get(0))) {
+                return Value.BEAN;
+            }
             if (arguments.stream().noneMatch(Value::isKnown)) {
                 return Value.OTHER;
             }
@@ -206,18 +226,33 @@ final class SelfInvocations {
                     files.resolve(method).filter(code -> isNear(code.owner())).isPresent();
             Value passed = passed(method, arguments, isStatic ? 0 : 1);
             if (isVirtual && isFollowed) { // the receiver may override the method
-                escape(overrides(arguments.get(0), method));
+                run(overrides(arguments.get(0), method));
             } else if (isVirtual) {
                 passed = passed.or(arguments.get(0));
             }
-            (isScheduler(method) ? new Caller(entry, null, !guardedCode.containsKey(entry)) : this).escape(passed);
+            (isScheduler(method) ? new Caller(entry, null, !guardedCode.containsKey(entry)) : this).run(passed);
+            if (!isFollowed) {
+                loseData(method, arguments, isStatic ? 0 : 1);
+            }
             Value result = isFollowed ? call(method, isVirtual, arguments) : Value.OTHER;
             if (method.isConstructor()) {
                 return passed.or(holder(method.owner()));
             }
-            boolean isTask =
-                    TASKS.contains(Type.getReturnType(method.descriptor()).getInternalName());
-            return isTask ? result.or(passed) : result;
+            String returned = Type.getReturnType(method.descriptor()).getInternalName();
+            boolean isWrapper =
+                    files.isFunctional(returned) || files.hierarchy(returned).contains("java/lang/Runnable");
+            return isWrapper ? result.or(passed) : result;
+        }
+
+        /** A method that receives a lambda as an {@code Object} does not run it, but can keep it for any other code. */
+        private void loseData(Member method, List<Value> arguments, int firstParameter) {
+            int slot = firstParameter;
+            for (Type parameter : Type.getArgumentTypes(method.descriptor())) {
+                if (parameter.equals(Type.getType(Object.class))) {
+                    lose(arguments.get(slot));
+                }
+                slot += parameter.getSize();
+            }
         }
 
         private Value overrides(Value receiver, Member method) {
@@ -254,25 +289,33 @@ final class SelfInvocations {
             return Value.running(closures);
         }
 
+        private void run(Value value) {
+            for (Closure closure : value.closures()) {
+                Value result = call(closure.method(), closure.isVirtual(), closure.arguments());
+                if (!combinators.contains(closure.method())) {
+                    lose(result);
+                }
+            }
+        }
+
         @Override
-        public void escape(Value value) {
-            value.closures().forEach(closure -> call(closure.method(), closure.isVirtual(), closure.arguments()));
+        public void lose(Value value) {
+            Set<Closure> closures = new LinkedHashSet<>(value.closures());
+            closures.removeAll(lost); // a lambda can return itself
+            lost.addAll(closures);
+            new Caller(entry, null, isCallbackTask).run(Value.running(closures));
         }
 
         @Override
         public Value read(String owner, String field) {
-            return files.hierarchy(owner).stream()
-                    .map(declaring -> fields.getOrDefault(declaring + "." + field, Value.OTHER))
-                    .filter(Value::isKnown)
-                    .findFirst()
-                    .orElse(Value.OTHER);
+            return fields.getOrDefault(files.resolveField(owner, field), Value.OTHER);
         }
 
         /** A field of the bean that starts as {@code this} is usually replaced with the proxy. */
         @Override
         public void write(String owner, String field, Value value) {
             if (value.isKnown() && !(value.isBean() && hierarchy.contains(owner))) {
-                fields.merge(owner + "." + field, value, Value::or);
+                fields.merge(files.resolveField(owner, field), value, Value::or);
             }
         }
     }

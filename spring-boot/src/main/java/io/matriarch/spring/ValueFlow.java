@@ -4,10 +4,12 @@ import io.matriarch.spring.ClassFiles.Member;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.springframework.asm.Handle;
 import org.springframework.asm.Label;
 import org.springframework.asm.MethodVisitor;
@@ -16,8 +18,8 @@ import org.springframework.asm.SpringAsmInfo;
 import org.springframework.asm.Type;
 
 /**
- * Follows references to a bean through the operand stack and the local variables of one method, in one pass over its instructions. As in
- * the JVM, a {@code long} or a {@code double} takes two slots.
+ * Follows references to a bean through the operand stack and the local variables of one method. Reads a method with a loop until no
+ * value changes. As in the JVM, a {@code long} or a {@code double} takes two slots.
  */
 final class ValueFlow extends MethodVisitor {
     /** The certain referent of a slot. */
@@ -53,10 +55,30 @@ final class ValueFlow extends MethodVisitor {
             both.addAll(other.closures);
             return kind == other.kind ? new Value(kind, both) : running(both);
         }
+
+        /** Drops the closures below a depth, so that a loop or a recursion that nests lambdas reaches a fixed point. */
+        Value limit(int depth) {
+            return new Value(
+                    kind,
+                    closures.stream()
+                            .filter(closure -> depth > 0)
+                            .map(closure -> new Closure(
+                                    closure.method(),
+                                    closure.isVirtual(),
+                                    closure.arguments().stream()
+                                            .map(one -> one.limit(depth - 1))
+                                            .toList()))
+                            .collect(Collectors.toCollection(LinkedHashSet::new)));
+        }
     }
 
-    /** @param arguments the first slots of the arguments. They have no closures, so that a recursion reaches a fixed point. */
+    /** @param arguments the first slots of the arguments */
     record Closure(Member method, boolean isVirtual, List<Value> arguments) {}
+
+    /** The values that can reach a label. */
+    private record Frame(List<Value> stack, Map<Integer, Value> locals) {}
+
+    private record TryBlock(Label start, Label end, Label handler) {}
 
     /** Receives the instructions through which a value leaves or enters the method. Arguments start with the receiver. */
     interface Effects {
@@ -68,7 +90,7 @@ final class ValueFlow extends MethodVisitor {
         void write(String owner, String field, Value value);
 
         /** The value goes where it cannot be followed. */
-        void escape(Value value);
+        void lose(Value value);
     }
 
     /** The change in the size of the stack for each opcode without an operand, as a digit that is 4 too high. */
@@ -84,22 +106,37 @@ final class ValueFlow extends MethodVisitor {
             + "13311"; // 148: comparisons
 
     private final Effects effects;
-    private final Map<Integer, Value> locals = new HashMap<>();
-    private final Map<Label, List<Value>> stacksAtJumps = new HashMap<>();
+    private final Map<Integer, Frame> frames;
+
+    /** Each pass has new labels, but meets them in the same order. The position in that order is the key of a frame. */
+    private final Map<Label, Integer> positions = new HashMap<>();
+
+    private final Set<Label> visited = new HashSet<>();
+    private final List<TryBlock> tryBlocks = new ArrayList<>();
     private final List<Value> returned = new ArrayList<>();
+    private Map<Integer, Value> locals = new HashMap<>();
     private List<Value> stack = new ArrayList<>();
     private boolean fallsThrough = true;
+    private boolean needsAnotherPass;
 
-    ValueFlow(List<Value> arguments, Effects effects) {
+    private ValueFlow(List<Value> arguments, Effects effects, Map<Integer, Frame> frames) {
         super(SpringAsmInfo.ASM_VERSION);
         this.effects = effects;
+        this.frames = frames;
         for (int slot = 0; slot < arguments.size(); slot++) {
             locals.put(slot, arguments.get(slot));
         }
     }
 
-    Value result() {
-        return returned.stream().reduce(Value::or).orElse(Value.OTHER);
+    /** Reports the effects of the method, and returns its result. */
+    static Value follow(ClassFiles files, Member method, List<Value> arguments, Effects effects) {
+        Map<Integer, Frame> frames = new HashMap<>();
+        ValueFlow pass;
+        do {
+            pass = new ValueFlow(arguments, effects, frames);
+            files.visit(method, pass);
+        } while (pass.needsAnotherPass);
+        return pass.returned.stream().reduce(Value::or).orElse(Value.OTHER);
     }
 
     private void push(Value value, int slots) {
@@ -126,7 +163,7 @@ final class ValueFlow extends MethodVisitor {
             List<Value> top = pop(2);
             stack.addAll(List.of(top.get(1), top.get(0)));
         } else if (opcode == Opcodes.AASTORE) {
-            effects.escape(pop(3).get(2));
+            effects.lose(pop(3).get(2));
         } else if (opcode == Opcodes.MONITORENTER || opcode == Opcodes.MONITOREXIT) {
             pop(1);
         } else if (opcode < STACK_CHANGES.length()) {
@@ -155,7 +192,10 @@ final class ValueFlow extends MethodVisitor {
     public void visitVarInsn(int opcode, int slot) {
         switch (opcode) {
             case Opcodes.ALOAD -> stack.add(locals.getOrDefault(slot, Value.OTHER));
-            case Opcodes.ASTORE -> locals.put(slot, pop(1).get(0));
+            case Opcodes.ASTORE -> {
+                locals.put(slot, pop(1).get(0));
+                jumpToHandlers();
+            }
             case Opcodes.ILOAD, Opcodes.FLOAD -> push(Value.OTHER, 1);
             case Opcodes.LLOAD, Opcodes.DLOAD -> push(Value.OTHER, 2);
             case Opcodes.LSTORE, Opcodes.DSTORE -> pop(2);
@@ -181,7 +221,7 @@ final class ValueFlow extends MethodVisitor {
         int slots = Type.getType(descriptor).getSize();
         switch (opcode) {
             case Opcodes.GETSTATIC -> push(Value.OTHER, slots);
-            case Opcodes.PUTSTATIC -> effects.escape(pop(slots).get(0));
+            case Opcodes.PUTSTATIC -> effects.lose(pop(slots).get(0));
             case Opcodes.PUTFIELD -> effects.write(owner, name, pop(1 + slots).get(1));
             default -> {
                 pop(1);
@@ -217,9 +257,7 @@ final class ValueFlow extends MethodVisitor {
             Closure closure = new Closure(
                     new Member(body.getOwner(), body.getName(), body.getDesc()),
                     body.getTag() == Opcodes.H_INVOKEVIRTUAL || body.getTag() == Opcodes.H_INVOKEINTERFACE,
-                    captured.stream()
-                            .map(value -> new Value(value.kind(), Set.of()))
-                            .toList());
+                    captured.stream().map(value -> value.limit(1)).toList());
             lambda = captured.stream().reduce(Value.running(Set.of(closure)), Value::or);
         }
         push(lambda, Type.getReturnType(descriptor).getSize());
@@ -253,16 +291,34 @@ final class ValueFlow extends MethodVisitor {
 
     @Override
     public void visitTryCatchBlock(Label start, Label end, Label handler, String exception) {
-        stacksAtJumps.put(handler, List.of(Value.OTHER));
+        tryBlocks.add(new TryBlock(start, end, handler));
+    }
+
+    private void jumpToHandlers() {
+        tryBlocks.stream()
+                .filter(block -> visited.contains(block.start()) && !visited.contains(block.end()))
+                .forEach(block -> merge(block.handler(), List.of(Value.OTHER)));
     }
 
     private void jumpTo(Label target) {
-        List<Value> merged = new ArrayList<>(stack);
-        List<Value> earlier = stacksAtJumps.getOrDefault(target, List.of());
-        for (int slot = 0; slot < Math.min(merged.size(), earlier.size()); slot++) {
-            merged.set(slot, merged.get(slot).or(earlier.get(slot)));
+        merge(target, stack);
+    }
+
+    private void merge(Label target, List<Value> operands) {
+        Frame merged = new Frame(new ArrayList<>(operands), new HashMap<>(locals));
+        Frame earlier = frames.put(position(target), merged);
+        if (earlier != null) {
+            for (int slot = 0; slot < Math.min(operands.size(), earlier.stack().size()); slot++) {
+                merged.stack().set(slot, operands.get(slot).or(earlier.stack().get(slot)));
+            }
+            earlier.locals().forEach((slot, value) -> merged.locals().merge(slot, value, Value::or));
         }
-        stacksAtJumps.put(target, merged);
+        needsAnotherPass |=
+                visited.contains(target) && (earlier == null || !merged.locals().equals(earlier.locals()));
+    }
+
+    private int position(Label label) {
+        return positions.computeIfAbsent(label, unused -> positions.size());
     }
 
     @Override
@@ -270,7 +326,11 @@ final class ValueFlow extends MethodVisitor {
         if (fallsThrough) {
             jumpTo(label);
         }
-        stack = new ArrayList<>(stacksAtJumps.getOrDefault(label, List.of()));
+        Frame frame = frames.getOrDefault(position(label), new Frame(List.of(), Map.of()));
+        stack = new ArrayList<>(frame.stack());
+        locals = new HashMap<>(frame.locals());
         fallsThrough = true;
+        visited.add(label);
+        jumpToHandlers();
     }
 }

@@ -15,12 +15,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.aop.framework.AopContext;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.convert.converter.Converter;
 import org.springframework.jms.annotation.JmsListener;
@@ -29,6 +32,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.scheduling.config.CronTask;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** Tests which calls through {@code this} are refused. Each class in {@link Bypasses} and {@link Healthy} is one case. */
 @SuppressWarnings({"FutureReturnValueIgnored", "UnusedMethod", "UnnecessaryLambda"})
@@ -224,6 +228,110 @@ class SelfInvocationsTest {
             }
         }
 
+        class TaskOfOneBranch extends Base {
+            public void start(boolean isOn) {
+                Runnable task;
+                if (isOn) {
+                    task = this::work;
+                } else {
+                    task = () -> {};
+                }
+                executor.execute(task);
+            }
+        }
+
+        class TaskOfAnEarlierIteration extends Base {
+            public void start(int count) {
+                Runnable task = () -> {};
+                for (int i = 0; i < count; i++) {
+                    executor.execute(task);
+                    task = this::work;
+                }
+            }
+        }
+
+        class TaskOfAFailedAttempt extends Base {
+            public void start() {
+                Runnable task = () -> {};
+                try {
+                    task = this::work;
+                    self.work();
+                    task = self::work;
+                } catch (IllegalStateException e) {
+                    executor.execute(task);
+                }
+            }
+        }
+
+        class TaskInAnInheritedField extends SchedulesItsField {
+            TaskInAnInheritedField() {
+                task = this::work;
+            }
+        }
+
+        class TaskThatAFrameworkSets extends Base {
+            private Runnable task;
+
+            protected void configure() {
+                task = this::work;
+            }
+
+            public void start() {
+                executor.execute(task);
+            }
+        }
+
+        class TaskInACollection extends Base {
+            @LeaderOnly(returnIfSkipped = true)
+            public void start(List<String> items) {
+                for (Runnable task : List.<Runnable>of(this::work)) {
+                    executor.execute(task);
+                }
+            }
+        }
+
+        class TaskInAnArray extends Base {
+            @LeaderOnly(returnIfSkipped = true)
+            public void start(List<String> items) {
+                Runnable[] tasks = {this::work};
+                executor.execute(tasks[0]);
+            }
+        }
+
+        class TaskInAStaticField extends Base {
+            static Runnable task;
+
+            @LeaderOnly(returnIfSkipped = true)
+            public void start(List<String> items) {
+                task = this::work;
+                executor.execute(task);
+            }
+        }
+
+        class TaskFromAStream extends Base {
+            @LeaderOnly(returnIfSkipped = true)
+            public void start(List<String> items) {
+                items.stream().<Runnable>map(item -> this::work).forEach(executor::execute);
+            }
+        }
+
+        class TaskThatALambdaSchedules extends Base {
+            @LeaderOnly(returnIfSkipped = true)
+            public void start(List<String> items) {
+                Runnable task = this::work;
+                items.forEach(item -> executor.execute(task));
+            }
+        }
+
+        class ComposedTask extends Base {
+            @LeaderOnly(returnIfSkipped = true)
+            public void start(List<String> items) {
+                Consumer<String> first = item -> work();
+                Consumer<String> both = first.andThen(item -> {});
+                executor.execute(() -> both.accept(""));
+            }
+        }
+
         class GenericInterface implements Consumer<String> {
             public void call() {
                 Consumer<String> same = this;
@@ -233,6 +341,14 @@ class SelfInvocationsTest {
             @Override
             @LeaderOnly(returnIfSkipped = true)
             public void accept(String item) {}
+        }
+    }
+
+    abstract static class SchedulesItsField extends Base {
+        protected Runnable task;
+
+        public void start() {
+            executor.execute(task);
         }
     }
 
@@ -324,6 +440,13 @@ class SelfInvocationsTest {
             public void accept(String item) {}
         }
 
+        class PassesItselfAsACallback extends GuardedConsumer {
+            @LeaderOnly(returnIfSkipped = true)
+            public void all(List<String> items) {
+                items.forEach(this);
+            }
+        }
+
         class GuardedFunction implements Function<String, Optional<String>> {
             @Override
             @LeaderOnly
@@ -355,6 +478,60 @@ class SelfInvocationsTest {
             private void log() {}
         }
 
+        class CallbacksOfAGuardedMethod extends Base {
+            TransactionTemplate transactions;
+
+            @LeaderOnly
+            public Optional<String> process(String item) {
+                return Optional.of(item);
+            }
+
+            @LeaderOnly(returnIfSkipped = true)
+            public void start(List<String> items) {
+                items.forEach(this::process);
+                transactions.executeWithoutResult(status -> work());
+                List<Optional<String>> results =
+                        items.stream().map(this::process).toList();
+                executor.execute(() -> assertThat(results).isNotNull());
+                assertThat(transactions.<Object>execute(status -> process(""))).isNotNull();
+                Consumer<String> first = this::process;
+                items.forEach(first.andThen(item -> work()));
+            }
+        }
+
+        class ReusedVariables extends Base {
+            @LeaderOnly(returnIfSkipped = true)
+            public void start(List<String> items) {
+                for (String item : items) {
+                    Runnable step = () -> work(1, item, 2);
+                    step.run();
+                }
+                for (String item : items) {
+                    Runnable task = () -> self.work(1, item, 2);
+                    executor.execute(task);
+                }
+                Runnable task = this::work;
+                task.run();
+                task = self::work;
+                executor.execute(task);
+            }
+        }
+
+        class RecursiveLambdas extends Base {
+            public Supplier<Object> next() {
+                return this::next;
+            }
+
+            public void nest(int depth) {
+                Runnable task = this::next;
+                for (int i = 0; i < depth; i++) {
+                    Runnable inner = task;
+                    task = () -> inner.run();
+                }
+                executor.execute(task);
+            }
+        }
+
         class CallsSuper extends Base {
             @Override
             public void work() {
@@ -375,6 +552,38 @@ class SelfInvocationsTest {
 
             @Scheduled(cron = "@daily")
             public void work() {}
+        }
+    }
+
+    static class Sync extends Base {}
+
+    static class Factories {
+        private final Executor executor = task -> {};
+
+        @Bean
+        Sync scheduled() {
+            Sync sync = new Sync();
+            executor.execute(sync::work);
+            return sync;
+        }
+
+        @Bean
+        Sync configured() {
+            Sync sync = new Sync();
+            sync.executor = executor;
+            return sync;
+        }
+    }
+
+    @Test
+    void beanMethod_isRefused_onlyIfItSchedulesTheNewObject() {
+        try (var context = new AnnotationConfigApplicationContext(Factories.class)) {
+            Function<String, AnnotatedMethods> check = name -> AnnotatedMethods.of(
+                    BeanClass.of(Sync.class, context.getBeanFactory().getMergedBeanDefinition(name)));
+
+            assertThatThrownBy(() -> check.apply("scheduled"))
+                    .hasMessageContainingAll(Factories.class.getName() + ".scheduled()", "inject Sync");
+            assertThat(check.apply("configured").guarded()).isNotEmpty();
         }
     }
 
