@@ -57,6 +57,7 @@ has_owner_begun_to_end() {
 #    for each owner among the process and its ancestors, up to three. Setting it needs prlimit, and sudo or su may reset it.
 #  - The bit of coredump_filter for private DAX pages needs no tool, but all owners share it. It decides together with the process
 #    group if the limit cannot.
+# matriarch elect marks a run of its command with 18 digits in the same limit. That mark is kept, and counts like the process group.
 own_limit= # empty if the owner's limit could not be set
 own_bit=128 # 0 if the owner's bit could not be set
 elders= # PID:START of each descendant that is older than the marks
@@ -72,13 +73,36 @@ read_stat() {
     [ "$state" != Z ]
 }
 
-# Sets limit to the mark in the limit of a PID, or to nothing, and sets hard_limit.
+# Sets java_since and java_thread to the start time and ID of HotSpot's "VM Thread", which starts before any Java code runs.
+# Other runtimes get the start of the process.
+find_java_start() {
+    java_since=$started java_thread=$owner
+    set +f
+    set -- /proc/"$owner"/task/*
+    set -f
+    for file; do
+        if read_stat "${file#/proc/}" && [ "$name" = "VM Thread" ]; then
+            java_since=$since java_thread=${file##*/}
+            break
+        fi
+    done
+}
+
+# Succeeds if the PID that read_stat has just read is older than the owner's Java code, as after "helper & exec java". Within one clock
+# tick, the order of the IDs decides. A large distance means that they have wrapped around.
+predates_java() {
+    [ "$since" -lt "$java_since" ] ||
+        { [ "$since" -eq "$java_since" ] && [ "$1" -lt "$java_thread" ] && [ $((java_thread - $1)) -lt 1000 ]; }
+}
+
+# Sets limit to the owners' mark in the limit of a PID, and run_mark to elect's. Each may be empty. Also sets hard_limit.
 read_limit() {
-    limit=
+    limit= run_mark=
     while read -r _ first second soft_limit hard_limit _; do
         [ "$first $second" = "file locks" ] || continue
         case ${#soft_limit}:$soft_limit in
             7:7* | 13:7* | 19:7*) limit=$soft_limit ;;
+            18:*) run_mark=$soft_limit ;;
         esac
         break
     done < "/proc/$1/limits"
@@ -88,7 +112,8 @@ set_bit() {
     read -r filter < "/proc/$1/coredump_filter" && echo $((0x$filter | own_bit)) > "/proc/$1/coredump_filter"
 }
 
-# Marks the descendants that a PID already has. The limit of another owner is kept, because that owner's witness relies on it.
+# Marks the descendants that a PID already has, except for the start script's. The limit of another owner or of elect is kept, because
+# that owner's witness or elect relies on it.
 mark_children() {
     set +f
     set -- /proc/"$1"/task/*/children
@@ -98,10 +123,12 @@ mark_children() {
         read -r children < "$file"
         for child in $children; do
             read_stat "$child" || continue
-            [ "$name" != "$witness_name" ] || continue
+            [ "$name" != "$witness_name" ] && ! predates_java "$child" || continue
             elders="$elders $child:$since"
             read_limit "$child"
-            [ -z "$own_limit" ] || [ "${limit:-$inherited}" != "$inherited" ] || prlimit --pid "$child" --locks="$own_limit:"
+            if [ -n "$own_limit" ] && [ -z "$run_mark" ] && [ "${limit:-$inherited}" = "$inherited" ]; then
+                prlimit --pid "$child" --locks="$own_limit:"
+            fi
             set_bit "$child"
             mark_children "$child"
         done
@@ -109,38 +136,41 @@ mark_children() {
 }
 
 # Marks the owner and its descendants. An owner has several witnesses if it loads the library twice. They must not wait for each
-# other, so each takes a name that the others recognize, and drops the limit that it has inherited.
+# other, so each takes a name that the others recognize, and drops the marks that it has inherited.
 mark_owner() {
     printf %s "$witness_name" > "/proc/$$/comm"
     read_limit $$
     [ -z "$limit" ] || prlimit --pid $$ --locks="$hard_limit:"
+    read -r filter < "/proc/$$/coredump_filter" && echo $((0x$filter & ~own_bit)) > "/proc/$$/coredump_filter"
+    find_java_start
     read_stat "$owner"
     owner_group=$group
     id=$(((owner * 7919 + started) % 900000 + 100000))
     read_limit "$owner"
+    owner_run_mark=$run_mark
     inherited=${limit%"$id"}
     own_limit=${inherited:-7}$id
-    [ ${#own_limit} -le 19 ] && prlimit --pid "$owner" --locks="$own_limit:" || own_limit=
+    [ -z "$run_mark" ] && [ ${#own_limit} -le 19 ] && prlimit --pid "$owner" --locks="$own_limit:" || own_limit=
     set_bit "$owner" || own_bit=0
     mark_children "$owner"
 } 2>/dev/null
 
 # Succeeds if this PID is running and was started by the owner or its descendants. Without the limit, it may also succeed for other
-# processes of the owner's group.
+# processes of the owner's group or of its run under elect.
 is_descendant() {
     [ "$1" != "$owner" ] && [ "$1" != $$ ] && read_stat "$1" || return 1
-    [ "$since" -ge "$started" ] && [ "$name" != "$witness_name" ] || return 1
+    ! predates_java "$1" && [ "$name" != "$witness_name" ] || return 1
     case "$elders " in
         *" $1:$since "*) return 0 ;;
     esac
+    read_limit "$1"
     if [ -n "$own_limit" ]; then
-        read_limit "$1"
         case $limit in
             "$own_limit"*) return 0 ;;
             ?*) return 1 ;;
         esac
     fi
-    [ "$group" = "$owner_group" ] || return 1
+    [ "$group" = "$owner_group" ] || [ "${run_mark:-none}" = "$owner_run_mark" ] || return 1
     read -r filter < "/proc/$1/coredump_filter" || return 0
     [ $((0x$filter & own_bit)) -eq "$own_bit" ]
 }

@@ -299,6 +299,41 @@ class OwnWitnessTest {
         assertThat(other.isAlive()).isTrue();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"sleep 600", "(until [ -e go ]; do sleep 0.1; done; sleep 600; :)"})
+    void childThatTheJvmInheritsFromItsStartScript_doesNotDelayTheWill(String helper) throws Exception {
+        String script = "echo 0x33 > /proc/$$/coredump_filter; " + helper + " & echo $! > pid; exec \"$@\"";
+        startThrough(List.of("setsid", "sh", "-c", script, "sh"));
+        ProcessHandle other = processInPidFile();
+        execute("run true");
+        Files.createFile(directory.resolve("go"));
+        await().until(() -> Stream.concat(Stream.of(other), other.children())
+                .filter(one -> one.info().commandLine().orElse("").endsWith("sleep 600"))
+                .anyMatch(processes::add));
+        await().until(() -> service.children().count() == 1);
+        execute("open /lock " + server(false));
+        killAndAwaitDecision(newChild());
+        await().until(() -> sessions() == 0);
+        assertThat(other.isAlive()).isTrue();
+    }
+
+    @Test
+    void markOfElect_isKept_andIdentifiesChildrenOutsideTheGroup() throws Exception {
+        String mark = "712345678901234567";
+        startThrough(List.of("prlimit", "--locks=" + mark + ":"));
+        execute("run sleep 600");
+        ProcessHandle older = newChild();
+        execute("open /lock " + server(false));
+        ProcessHandle witness = newChild();
+        execute("run setsid env -i sleep 600");
+        ProcessHandle younger = newChild();
+        for (ProcessHandle process : List.of(service.toHandle(), older, younger)) {
+            assertThat(Path.of("/proc/" + process.pid() + "/limits")).content().contains(mark);
+        }
+        older.destroyForcibly();
+        assertLockIsHeldUntilExit(witness, younger);
+    }
+
     private void startThrough(List<String> launcher) {
         service = ProcessCommand.of(launcher)
                 .arguments(ProcessCommand.JAVA, "-XX:TieredStopAtLevel=1")
