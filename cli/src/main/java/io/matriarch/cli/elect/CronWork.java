@@ -3,6 +3,7 @@ package io.matriarch.cli.elect;
 import io.matriarch.candidate.Leadership;
 import io.matriarch.candidate.ScheduledJob;
 import io.matriarch.candidate.internal.job.DrainingCheck;
+import io.matriarch.candidate.internal.job.OverrunCheck;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -41,9 +42,17 @@ final class CronWork implements ScheduledJob.ExitCodeWork {
 
     ScheduledJob start(ScheduledJob.Builder builder) {
         ScheduledJob job = builder.healthy(DrainingCheck.polled(() -> isRunning || canStart()), CHECK_INTERVAL)
+                .overrun(new OverrunCheck(this::overrun))
                 .startWithExitCode(this);
         metrics.countFor(job);
         return job;
+    }
+
+    /** The command is killed when its time to stop ends, so only processes that are still alive block the job. */
+    private Optional<String> overrun() {
+        return runner.hasProcesses()
+                ? Optional.of("blocks the job until its processes have been killed.")
+                : Optional.empty();
     }
 
     private boolean canStart() {

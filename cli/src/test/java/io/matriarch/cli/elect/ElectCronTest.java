@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.matriarch.harness.process.ProcessCommand;
 import io.matriarch.junit.VerifyTier;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -184,6 +185,23 @@ class ElectCronTest {
         jobExistsSince(newYear.minusDays(1).toInstant());
         job("trap 'exit 0' TERM; " + IDLE, "--time-limit", "500ms").await("time limit");
         await().untilAsserted(() -> assertThat(leader()).contains("timed out"));
+    }
+
+    @Test
+    void aRunThatIsKilledAtItsTimeLimit_needsNoRestart() throws Exception {
+        jobExistsSince(newYear.minusDays(1).toInstant());
+        RunningElect only = job("trap '' TERM; echo runs $$; " + IDLE, "--time-limit", "2s");
+        long command = Long.parseLong(only.await("^runs (.*)").group(1));
+        // The run waits for the report of its guard, and so outlasts its time to stop.
+        List<ProcessHandle> guards =
+                only.process().children().filter(one -> one.pid() != command).toList();
+        try {
+            guards.forEach(guard ->
+                    ProcessCommand.shell("kill -s STOP " + guard.pid()).run().checked());
+            assertThat(only.await("restart this process|was killed").group()).isEqualTo("was killed");
+        } finally {
+            guards.forEach(ProcessHandle::destroyForcibly);
+        }
     }
 
     @Test

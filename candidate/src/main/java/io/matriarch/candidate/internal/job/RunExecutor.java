@@ -12,6 +12,7 @@ import io.matriarch.candidate.internal.session.Session;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -158,7 +159,8 @@ final class RunExecutor {
                         + TimeUnit.NANOSECONDS.toMillis(lease.limitNanos()) + " ms, and is being stopped.");
             }
             if (isDetached || hasTimedOut()) { // else the election watches the stop
-                session.later(lease.graceNanos(), this::reportOverrun);
+                session.later(lease.graceNanos(), () -> new SerialExecutor(session.userThreads())
+                        .execute(this::reportOverrun));
                 Duration abandonAfter = settings.abandonAfter();
                 if (abandonAfter != null) {
                     session.later(Deadline.nanos(abandonAfter), () -> givenUp.complete(null));
@@ -171,12 +173,17 @@ final class RunExecutor {
             if (outcome.isDone()) {
                 return;
             }
-            String what = subject() + " has ignored its interrupt, and blocks the job. " + LeaseResources.STUCK_ADVICE;
+            Optional<String> why = settings.overrun() instanceof OverrunCheck check
+                    ? check.problem().get()
+                    : Optional.of("has ignored its interrupt, and blocks the job. " + LeaseResources.STUCK_ADVICE);
+            if (why.isEmpty()) {
+                return;
+            }
+            String what = subject() + " " + why.get();
             problem.set(new Problem(Problem.Cause.OVERRUN, what));
             CompletableFuture<Void> unused = outcome.thenRun(problem::clear);
             session.warn(what);
-            new SerialExecutor(session.userThreads())
-                    .execute(() -> settings.overrun().accept(lease));
+            settings.overrun().accept(lease);
         }
 
         private void perform() {
