@@ -17,6 +17,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.asm.Opcodes;
 import org.springframework.asm.Type;
+import org.springframework.core.annotation.AnnotatedElementUtils;
 
 /**
  * Rejects calls of {@link LeaderOnly} methods through {@code this}, which bypass the bean's proxy, unless they run inside a guarded call of
@@ -177,7 +178,7 @@ final class SelfInvocations {
                 return Value.OTHER;
             }
             Method bypassed = isOnBean ? guardedCode.get(code) : null;
-            if (bypassed != null && !electionOf(bypassed).equals(election)) {
+            if (bypassed != null && !electionOf(bypassed).equals(election) && !isConfiguration(bypassed)) {
                 throw AnnotatedMethods.invalid(LeaderOnly.class, bypassed, problem(), null);
             }
             Method helper = isOnBean && isCallbackTask ? privateCode.get(code) : null;
@@ -190,11 +191,20 @@ final class SelfInvocations {
             return follow(code, arguments);
         }
 
+        /** A class's annotation covers neither an injected setter, nor one that the {@code @Bean} method calls. */
+        private boolean isConfiguration(Method method) {
+            return entry.equals(factory)
+                    && !isCallbackTask
+                    && method.getName().matches("set[A-Z].*")
+                    && !AnnotatedElementUtils.hasAnnotation(method, LeaderOnly.class);
+        }
+
         private String problem() {
             if (entry.equals(factory)) {
                 return Type.getObjectType(entry.owner()).getClassName() + "." + entry.name()
-                        + "() calls, schedules or stores it on the new object, which bypasses the guard. Move that line to another"
-                        + " bean, and inject " + type.getSimpleName() + " there.";
+                        + "() calls, schedules or stores it on the new object, which bypasses the guard. Pass a setting to the"
+                        + " constructor. Move any other call to another bean, and inject " + type.getSimpleName()
+                        + " there.";
             }
             return (entry.isConstructor()
                             ? "the constructor of " + type.getName()

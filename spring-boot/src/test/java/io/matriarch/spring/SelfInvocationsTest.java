@@ -573,6 +573,38 @@ class SelfInvocationsTest {
             sync.executor = executor;
             return sync;
         }
+
+        @Bean
+        Batch sized() {
+            Batch batch = new Batch();
+            batch.setSize(3);
+            return batch;
+        }
+
+        @Bean
+        Batch started() {
+            Batch batch = new Batch();
+            batch.run();
+            return batch;
+        }
+    }
+
+    @LeaderOnly(returnIfSkipped = true)
+    static class Batch {
+        public void setSize(int size) {}
+
+        public void run() {}
+    }
+
+    @Test
+    void beanMethod_mayCallOnlyTheSettersOfAnAnnotatedClass() {
+        try (var context = new AnnotationConfigApplicationContext(Factories.class)) {
+            Function<String, AnnotatedMethods> check = name -> AnnotatedMethods.of(
+                    BeanClass.of(Batch.class, context.getBeanFactory().getMergedBeanDefinition(name)));
+
+            assertThat(check.apply("sized").guarded()).isNotEmpty();
+            assertThatThrownBy(() -> check.apply("started")).hasMessageContainingAll(".started()", "constructor");
+        }
     }
 
     @Test
