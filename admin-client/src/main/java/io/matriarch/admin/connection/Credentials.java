@@ -1,6 +1,7 @@
 package io.matriarch.admin.connection;
 
 import io.matriarch.candidate.internal.client.SecretText;
+import io.matriarch.keys.internal.FileLimit;
 import io.matriarch.storage.TextFileDecoder;
 import io.matriarch.wire.Bytes;
 import java.io.IOException;
@@ -84,7 +85,7 @@ public record Credentials(String scheme, Bytes secret) {
                 return null;
             }
             // Remove the trailing newline that editors add.
-            String secret = TextFileDecoder.decode(Files.readAllBytes(file), StandardCharsets.UTF_8)
+            String secret = TextFileDecoder.decode(FileLimit.VALUE.read(file), StandardCharsets.UTF_8)
                     .replaceFirst("\\R\\z", "");
             SecretText.Doubt doubt = isPassword ? SecretText.inPassword(secret) : SecretText.inAny(secret);
             if (doubt != null) {

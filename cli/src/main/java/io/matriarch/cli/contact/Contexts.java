@@ -1,5 +1,6 @@
 package io.matriarch.cli.contact;
 
+import io.matriarch.keys.internal.FileLimit;
 import io.matriarch.storage.TextFileDecoder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -227,7 +228,7 @@ public final class Contexts {
 
     private static String line(Path file) {
         try {
-            return TextFileDecoder.decode(Files.readAllBytes(file), StandardCharsets.UTF_8)
+            return TextFileDecoder.decode(FileLimit.SETTINGS.read(file), StandardCharsets.UTF_8)
                     .strip();
         } catch (IOException e) {
             throw new IllegalArgumentException(file + ": " + TextFileDecoder.describeReadError(e), e);

@@ -1,10 +1,10 @@
 package io.matriarch.cli.contact;
 
+import io.matriarch.keys.internal.FileLimit;
 import io.matriarch.storage.TextFileDecoder;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +21,7 @@ record SettingsFile(Map<String, String> values, Map<String, Integer> lines) {
     static SettingsFile read(String origin, Path file) {
         SettingsFile settings = new SettingsFile(new TreeMap<>(), new TreeMap<>());
         try {
-            List<String> lines = TextFileDecoder.decode(Files.readAllBytes(file), StandardCharsets.UTF_8)
+            List<String> lines = TextFileDecoder.decode(FileLimit.SETTINGS.read(file), StandardCharsets.UTF_8)
                     .lines()
                     .toList();
             int start = 0;

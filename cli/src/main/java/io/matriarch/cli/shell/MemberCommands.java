@@ -2,12 +2,12 @@ package io.matriarch.cli.shell;
 
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.quorum.Member;
+import io.matriarch.keys.internal.FileLimit;
 import io.matriarch.storage.TextFileDecoder;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.ServerId;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -121,7 +121,7 @@ final class MemberCommands {
                     return String.valueOf(members);
                 }
                 try {
-                    return TextFileDecoder.decode(Files.readAllBytes(source), StandardCharsets.UTF_8)
+                    return TextFileDecoder.decode(FileLimit.SETTINGS.read(source), StandardCharsets.UTF_8)
                             .lines()
                             .map(String::strip)
                             .filter(line -> line.startsWith("server.")

@@ -46,7 +46,7 @@ public final class KeyStoreLoader {
     private static @Nullable String typeOfContent(Path file) {
         byte[] content;
         try {
-            content = Files.readAllBytes(file);
+            content = FileLimit.KEY_STORE.read(file);
         } catch (IOException e) {
             return null; // loading the file reports the cause
         }
@@ -66,7 +66,7 @@ public final class KeyStoreLoader {
      * only certificates by the {@code .key} file. The result is the same for both files of a pair.
      */
     public static byte[] read(Path file, boolean isTrustStore) throws IOException {
-        byte[] content = Files.readAllBytes(file);
+        byte[] content = FileLimit.KEY_STORE.read(file);
         if (isTrustStore) {
             return content;
         }
@@ -80,7 +80,7 @@ public final class KeyStoreLoader {
         if (!Files.isReadable(sibling)) {
             throw new IOException("permission denied for " + sibling);
         }
-        byte[] rest = Files.readAllBytes(sibling);
+        byte[] rest = FileLimit.KEY_STORE.read(sibling);
         return ByteBuffer.allocate(content.length + rest.length)
                 .put(hasKey ? content : rest)
                 .put(hasKey ? rest : content)

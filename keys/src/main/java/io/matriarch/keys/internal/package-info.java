@@ -1,4 +1,7 @@
-/** Reads keys and certificates for servers and clients; see docs/reference/security.md. Depends only on the JDK. Not for applications. */
+/**
+ * Reads keys, certificates and other small files for servers and clients; see docs/reference/security.md. Depends only on the JDK. Not for
+ * applications.
+ */
 @NullMarked
 package io.matriarch.keys.internal;
 

@@ -1,8 +1,8 @@
 package io.matriarch.server.config;
 
+import io.matriarch.keys.internal.FileLimit;
 import io.matriarch.storage.TextFileDecoder;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -31,8 +31,8 @@ final class ConfigFiles {
 
     private boolean readFile(Path file, boolean isDynamic) {
         List<Setting> read;
-        try (InputStream in = settings.open(file)) {
-            read = ConfigFile.read(file, in.readAllBytes());
+        try {
+            read = ConfigFile.read(file, settings.read(file, FileLimit.SETTINGS));
         } catch (IOException e) {
             settings.problems().add(file + ": cannot be read: " + TextFileDecoder.describeReadError(e));
             return false;

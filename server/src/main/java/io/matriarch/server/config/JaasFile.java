@@ -1,5 +1,6 @@
 package io.matriarch.server.config;
 
+import io.matriarch.keys.internal.FileLimit;
 import io.matriarch.storage.TextFileDecoder;
 import java.io.IOException;
 import java.net.URI;
@@ -56,7 +57,7 @@ final class JaasFile {
                 String value = settings.systemProperty(name);
                 return value != null ? value : System.getProperty(name);
             };
-            Source source = new Source(file, Files.readAllBytes(file), properties);
+            Source source = new Source(file, FileLimit.SETTINGS.read(file), properties);
             return new JaasFile(
                     settings, key, parse(source.content(), properties, text -> warnOnce(settings, text)), source);
         } catch (IOException e) {

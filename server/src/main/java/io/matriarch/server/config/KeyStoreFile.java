@@ -1,9 +1,9 @@
 package io.matriarch.server.config;
 
+import io.matriarch.keys.internal.FileLimit;
 import io.matriarch.storage.TextFileDecoder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +32,7 @@ public record KeyStoreFile(
 
     /** Reads a password, without the final line break. */
     static String readPassword(Path file) throws IOException {
-        String text = TextFileDecoder.decode(Files.readAllBytes(file), StandardCharsets.UTF_8);
+        String text = TextFileDecoder.decode(FileLimit.VALUE.read(file), StandardCharsets.UTF_8);
         return text.endsWith("\n") ? text.substring(0, text.length() - 1).replaceAll("\r$", "") : text;
     }
 

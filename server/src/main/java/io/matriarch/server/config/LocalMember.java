@@ -1,11 +1,11 @@
 package io.matriarch.server.config;
 
 import io.matriarch.core.quorum.MemberAddress;
+import io.matriarch.keys.internal.FileLimit;
 import io.matriarch.storage.TextFileDecoder;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.election.HostPort;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -16,8 +16,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Identifies this server among the members from its myid file, and validates its own line: role, client address and host addresses. */
 final class LocalMember {
-    private static final int MAX_MYID_BYTES = 100;
-
     private final Settings settings;
     private final LocalHosts hosts;
     private @Nullable HostPort clientAddress;
@@ -124,10 +122,8 @@ final class LocalMember {
     }
 
     private String firstLine(Path file) throws IOException {
-        try (InputStream in = settings.open(file)) {
-            String text = TextFileDecoder.decode(in.readNBytes(MAX_MYID_BYTES), StandardCharsets.ISO_8859_1);
-            return text.lines().findFirst().orElse("");
-        }
+        String text = TextFileDecoder.decode(settings.read(file, FileLimit.VALUE), StandardCharsets.ISO_8859_1);
+        return text.lines().findFirst().orElse("");
     }
 
     private String sids() {

@@ -1,9 +1,9 @@
 package io.matriarch.server.config;
 
+import io.matriarch.keys.internal.FileLimit;
 import io.matriarch.server.internal.Internal;
 import io.matriarch.storage.TextFileDecoder;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -84,7 +84,7 @@ public final class ReloadableJaas<T> {
         byte[] content = null;
         List<String> errors = new ArrayList<>();
         try {
-            content = Files.readAllBytes(file);
+            content = FileLimit.SETTINGS.read(file);
         } catch (IOException e) {
             errors.add(TextFileDecoder.describeReadError(e));
         }

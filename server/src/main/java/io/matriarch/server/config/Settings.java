@@ -1,10 +1,8 @@
 package io.matriarch.server.config;
 
-import java.io.ByteArrayInputStream;
+import io.matriarch.keys.internal.FileLimit;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -168,12 +166,10 @@ final class Settings implements ConfigErrorSink {
         return keys;
     }
 
-    /** Opens a file, or the content supplied for it by {@link #setPendingFiles}. */
-    InputStream open(Path path) throws IOException {
+    /** Reads a file, or the content supplied for it by {@link #setPendingFiles}. */
+    byte[] read(Path path, FileLimit limit) throws IOException {
         String text = unwritten.get(path);
-        return text == null
-                ? Files.newInputStream(path)
-                : new ByteArrayInputStream(text.getBytes(StandardCharsets.ISO_8859_1));
+        return text == null ? limit.read(path) : text.getBytes(StandardCharsets.ISO_8859_1);
     }
 
     /** Records a line, whether or not it has an effect. */

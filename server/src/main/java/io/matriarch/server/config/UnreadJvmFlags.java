@@ -1,5 +1,6 @@
 package io.matriarch.server.config;
 
+import io.matriarch.keys.internal.FileLimit;
 import io.matriarch.storage.TextFileDecoder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -34,7 +35,7 @@ final class UnreadJvmFlags {
             Path file = settings.file().toAbsolutePath().resolveSibling(name);
             try {
                 String text = Files.isRegularFile(file)
-                        ? TextFileDecoder.decode(Files.readAllBytes(file), StandardCharsets.ISO_8859_1)
+                        ? TextFileDecoder.decode(FileLimit.SETTINGS.read(file), StandardCharsets.ISO_8859_1)
                         : "";
                 text.lines()
                         .filter(line -> !line.strip().startsWith("#"))

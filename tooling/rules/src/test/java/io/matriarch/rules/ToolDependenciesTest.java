@@ -15,13 +15,20 @@ import org.junit.jupiter.api.Test;
 class ToolDependenciesTest {
     @Test
     void logging_usesLogbackAndTheServersApi() {
-        mayUse("logging", "io.matriarch.server", "ch.qos.logback..", "org.slf4j..", "org.xml.sax..");
+        mayUse(
+                "logging",
+                "io.matriarch.keys..",
+                "io.matriarch.server",
+                "ch.qos.logback..",
+                "org.slf4j..",
+                "org.xml.sax..");
     }
 
     @Test
     void adminClient_usesTheServersFormatsAndZooKeepersClient() {
         mayUse(
                 "admin",
+                "io.matriarch.keys..",
                 "io.matriarch.wire..",
                 "io.matriarch.core..",
                 "io.matriarch.storage..",
@@ -39,6 +46,7 @@ class ToolDependenciesTest {
     void backup_usesTheAdminClientAndStorage() {
         mayUse(
                 "backup",
+                "io.matriarch.keys..",
                 "io.matriarch.wire..",
                 "io.matriarch.core..",
                 "io.matriarch.storage..",

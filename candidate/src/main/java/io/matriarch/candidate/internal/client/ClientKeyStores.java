@@ -1,5 +1,6 @@
 package io.matriarch.candidate.internal.client;
 
+import io.matriarch.candidate.internal.keys.FileLimit;
 import io.matriarch.candidate.internal.keys.KeyStoreLoader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -8,7 +9,6 @@ import java.lang.reflect.Method;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -227,7 +227,7 @@ public final class ClientKeyStores implements Supplier<SSLContext> {
             SecretText.Doubt doubt = SecretText.inPassword(
                     file.isEmpty()
                             ? settings.getProperty(prefix + "password", "")
-                            : new String(Files.readAllBytes(Path.of(file)), StandardCharsets.UTF_8)
+                            : new String(FileLimit.VALUE.read(Path.of(file)), StandardCharsets.UTF_8)
                                     .replaceFirst("\\n\\z", ""));
             return doubt == null
                     ? ""
@@ -242,6 +242,7 @@ public final class ClientKeyStores implements Supplier<SSLContext> {
         String file = settings.getProperty(prefix + "passwordPath", "");
         return file.isEmpty()
                 ? settings.getProperty(prefix + "password", "")
-                : Files.readString(Path.of(file)).replaceFirst("\\r?\\n\\z", "");
+                : new String(FileLimit.VALUE.read(Path.of(file)), StandardCharsets.UTF_8)
+                        .replaceFirst("\\r?\\n\\z", "");
     }
 }
