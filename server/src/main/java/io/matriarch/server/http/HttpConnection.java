@@ -83,20 +83,24 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
     private final OutputBudget.Account output;
 
+    private final HttpDeadline deadline;
+
     private Phase phase = Phase.WAITING;
     /** Consumes the body of the current request, if the handler has requested it. */
     private @Nullable BodyConsumer body;
 
-    private HttpConnection(HttpServer owner, Channel channel, HttpHandler handler) {
+    private HttpConnection(HttpServer owner, Channel channel, int idleMillis, HttpHandler handler) {
         this.owner = owner;
         this.channel = channel;
         this.handler = handler;
         this.output = owner.output().open(() -> onLoop(this::close));
+        int periodMillis = idleMillis > 0 ? idleMillis : HttpPort.DEFAULT_IDLE_MILLIS;
+        this.deadline = new HttpDeadline(channel, periodMillis, this::awaitsRequest);
     }
 
     /** Starts reading requests from {@code channel}. */
     static void begin(HttpServer owner, Channel channel, int idleMillis, HttpHandler handler) {
-        HttpConnection connection = new HttpConnection(owner, channel, handler);
+        HttpConnection connection = new HttpConnection(owner, channel, idleMillis, handler);
         channel.pipeline()
                 .addLast(new IdleStateHandler(true, 0, 0, idleMillis, TimeUnit.MILLISECONDS))
                 .addLast(new HttpServerCodec(new HttpDecoderConfig()
@@ -105,6 +109,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
                         .setMaxChunkSize(CHUNK_BYTES)
                         .setHeadersFactory(LimitedHeaders.FACTORY)))
                 .addLast(connection);
+        connection.deadline.restart();
         channel.closeFuture().addListener(closed -> owner.left(connection));
         owner.used(connection);
     }
@@ -115,6 +120,11 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
     boolean isOpen() {
         return channel.isOpen();
+    }
+
+    /** Whether the connection is waiting for the head of a request, or for more of its body. */
+    private boolean awaitsRequest() {
+        return phase == Phase.WAITING || (phase == Phase.ANSWERING && body != null && body.needsInput());
     }
 
     @Override
@@ -137,6 +147,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         while (taker != null && received.peek() instanceof HttpContent part) {
             received.remove();
             owner.used(this);
+            deadline.bodyReceived(part.content().readableBytes());
             taker.take(part);
         }
         boolean isDiscardingInput = phase == Phase.CLOSING || phase == Phase.STREAMING;
@@ -175,6 +186,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         return CompletableFuture.supplyAsync(
                         () -> {
                             body = taker;
+                            deadline.restart();
                             if (isAsked) {
                                 channel.writeAndFlush(new DefaultFullHttpResponse(
                                         HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE, Unpooled.EMPTY_BUFFER));
@@ -219,6 +231,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
                     head.uri(),
                     head.headers(),
                     (InetSocketAddress) channel.remoteAddress(),
+                    (InetSocketAddress) channel.localAddress(),
                     channel.pipeline().get(SslHandler.class) != null,
                     PeerCertificate.chainOf(channel),
                     bodyAfter(head, reservation),
@@ -364,6 +377,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             channel.close();
         } else if (next == Next.REQUEST) {
             phase = Phase.WAITING;
+            deadline.restart();
             owner.used(this);
             processInput();
         } else {
@@ -379,7 +393,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         // A client that is waiting for the server's response is not idle.
-        boolean isOurTurn = phase == Phase.ANSWERING && (body == null || !body.needsInput());
+        boolean isOurTurn = phase == Phase.ANSWERING && !awaitsRequest();
         if (event instanceof IdleStateEvent && !isOurTurn) {
             context.close();
         }

@@ -22,6 +22,7 @@ public final class HttpRequest {
     private final Map<String, List<String>> parameters;
     private final HttpHeaders headers;
     private final InetSocketAddress remote;
+    private final InetSocketAddress local;
     private final boolean isTls;
     private final List<X509Certificate> certificates;
     private final Body body;
@@ -45,6 +46,7 @@ public final class HttpRequest {
             String target,
             HttpHeaders headers,
             InetSocketAddress remote,
+            InetSocketAddress local,
             boolean isTls,
             List<X509Certificate> certificates,
             Body body,
@@ -55,6 +57,7 @@ public final class HttpRequest {
         this.parameters = decoder.parameters();
         this.headers = headers;
         this.remote = remote;
+        this.local = local;
         this.isTls = isTls;
         this.certificates = certificates;
         this.body = body;
@@ -92,6 +95,12 @@ public final class HttpRequest {
     /** Returns the client's address. */
     public InetSocketAddress remote() {
         return remote;
+    }
+
+    /** Returns the address to which the client has connected. */
+    @Internal
+    public InetSocketAddress local() {
+        return local;
     }
 
     /** Returns whether the request arrived over TLS. A port can accept both TLS and plaintext. */

@@ -2,6 +2,7 @@ package io.matriarch.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
@@ -14,10 +15,12 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -26,6 +29,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 /** Requests, good and bad, over real sockets (RFC 9112). */
@@ -46,6 +51,7 @@ class HttpServerTest {
             case "/late" -> late;
             case "/defect", "/defect\nFORGED" -> throw new IllegalStateException("planted");
             case "/echo" -> request.readBody(10).thenApply(body -> HttpAnswer.text(200, "got " + body.asUtf8()));
+            case "/upload" -> request.readBody(9000).thenApply(body -> HttpAnswer.text(200, "uploaded"));
             case "/live" ->
                 done(HttpAnswer.ofStream("text/plain", stream -> {
                     stream.send("one ");
@@ -189,6 +195,31 @@ class HttpServerTest {
             late.complete(HttpAnswer.text(200, "late"));
             assertThat(new String(waiting.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
                     .endsWith("late");
+        }
+    }
+
+    /** Each byte resets the idle timeout, but not the deadline. */
+    @ParameterizedTest
+    @ValueSource(strings = {"GET / HTTP/1.1\r\nX: ", "POST /upload HTTP/1.1\r\nContent-Length: 9000\r\n\r\n"})
+    void aRequestThatTricklesIsClosed(String start) throws Exception {
+        int strict = server.listen(new HttpPort("test port", HOST, 0, 500, Gate.OPEN), this::answer)
+                .join()
+                .getPort();
+        try (Socket socket = new Socket(HERE, strict)) {
+            socket.setSoTimeout(20);
+            socket.getOutputStream().write(start.getBytes(StandardCharsets.US_ASCII));
+            await().atMost(Duration.ofSeconds(20)).until(() -> isClosedAfterAnotherByte(socket));
+        }
+    }
+
+    private static boolean isClosedAfterAnotherByte(Socket socket) {
+        try {
+            socket.getOutputStream().write('a');
+            return socket.getInputStream().read() < 0;
+        } catch (SocketTimeoutException open) {
+            return false;
+        } catch (IOException reset) {
+            return true;
         }
     }
 
