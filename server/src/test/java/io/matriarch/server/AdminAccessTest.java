@@ -263,6 +263,24 @@ class AdminAccessTest {
         assertOnlyMonitoringIsOpen();
     }
 
+    @Test
+    void anotherHostNeedsAnAdministratorToCopyOrReplaceEvenAnOpenDatabase() throws Exception {
+        startWith("clientPort=0\n" + BEHIND_PROXY);
+        byte[] backup = backup();
+        assertThat(status("snapshot", STRANGER)).isEqualTo(200);
+
+        forwardedFor = "192.0.2.7";
+        for (String caller : List.of(STRANGER, "ip")) {
+            assertThat(get("snapshot", caller).body()).contains("localhost", "superDigest");
+            assertThat(status("snap", caller)).isEqualTo(403);
+            assertThat(status("restore?wait=forecast", caller)).isEqualTo(403);
+            assertThat(restore(backup, caller)).isEqualTo(403);
+        }
+        connect("owner").ask(new Request.SetAcl("/", List.of(world(Permission.ALL), owner(Permission.ALL)), -1));
+        assertThat(status("snapshot", OWNER)).isEqualTo(200);
+        assertThat(restore(backup, SUPER)).isEqualTo(200);
+    }
+
     private String tlsPort(String clientAuth) throws Exception {
         return "secureClientPort=0\nsecureClientPortAddress=127.0.0.1\nssl.clientAuth=" + clientAuth + "\n"
                 + stores("ssl.");

@@ -203,7 +203,8 @@ public final class AdminClient {
                 + switch (reply.status()) {
                     case 401, 403 ->
                         "Use --auth with the superuser, or with an identity that the ACL of / names with all permissions. "
-                                + IDENTITIES + ".";
+                                + IDENTITIES + ". If no ACL restricts the data, you can instead run this command on the leader's"
+                                + " host, with --admin http://localhost:8080.";
                     case 409 -> "The leader has changed, or another restore is in progress. Try again.";
                     case 429 ->
                         "The servers allow one restore per admin.rateLimiterIntervalInMS, by default 5 minutes. Try again later, or add --ignore-rate-limit, which a leader of the first release does not support.";

@@ -260,6 +260,14 @@ final class AdminCaller {
         return controlsRoot(tree) ? whyNotAdmitted() : "the ACL of / restricts access";
     }
 
+    /** Returns why the caller may not copy or replace the database, whatever its ACLs, or null if it may. Any password is some identity. */
+    @Nullable
+    String whyNotTransfer(DataTree tree) {
+        return isLocal || isExempt(tree)
+                ? null
+                : "snapshot and restore need an administrator, or a request to localhost on the server's own host";
+    }
+
     /** Returns why the caller may not read the whole database, or null if it may. */
     @Nullable
     String whyNotReadAll(DataTree tree) {
@@ -291,9 +299,11 @@ final class AdminCaller {
         boolean grantsReconfig = config.isReconfigEnabled()
                 && !has(Permission.ADMIN, before)
                 && !before.equals(aclOf(uploaded, DataTree.CONFIG));
-        return grantsReconfig && !isExempt(tree)
-                ? "the snapshot changes the ACL of " + DataTree.CONFIG + ", which controls reconfiguration"
-                : whyNotChangeAll(tree);
+        if (grantsReconfig && !isExempt(tree)) {
+            return "the snapshot changes the ACL of " + DataTree.CONFIG + ", which controls reconfiguration";
+        }
+        String reason = whyNotChangeAll(tree);
+        return reason == null ? whyNotTransfer(tree) : reason;
     }
 
     boolean checksAcls() {

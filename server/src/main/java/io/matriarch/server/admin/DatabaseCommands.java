@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The snapshot and restore commands. The caller needs all permissions on the root znode, and authenticates with {@code Authorization:
  * digest user:password} or {@code Authorization: ip}. Deviation: a client certificate is enough, and {@link AdminCaller} also
- * denies what the client port would deny.
+ * denies what the client port would deny. A caller on another host must be an administrator.
  *
  * <p>Compat: the status codes, which are all that scripts check. Deviation: the error field describes the problem, where ZooKeeper's is
  * null.
@@ -74,19 +74,17 @@ final class DatabaseCommands {
     CompletableFuture<HttpAnswer> answer(String name, HttpRequest request, AskedServer server) {
         return Command.ask(server, now -> {
                     AdminCaller caller = AdminCaller.at(now.config(), now, request);
-                    HttpAnswer refusal = refusal(
-                            name,
-                            request,
-                            caller,
-                            now,
-                            tree -> "snapshot".equals(named(name))
-                                    ? caller.whyNotReadAll(tree)
-                                    : caller.whyNotChangeAll(tree));
+                    HttpAnswer refusal = refusal(name, request, caller, now, tree -> whyNot(name, caller, tree));
                     return refusal != null
                             ? CompletableFuture.completedFuture(refusal)
                             : permitted(String.valueOf(named(name)), request, caller, server, now);
                 })
                 .thenCompose(answer -> answer);
+    }
+
+    private static @Nullable String whyNot(String name, AdminCaller caller, DataTree tree) {
+        String reason = "snapshot".equals(named(name)) ? caller.whyNotReadAll(tree) : caller.whyNotChangeAll(tree);
+        return reason == null ? caller.whyNotTransfer(tree) : reason;
     }
 
     /**
