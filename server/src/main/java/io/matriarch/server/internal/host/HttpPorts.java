@@ -3,11 +3,13 @@ package io.matriarch.server.internal.host;
 import io.matriarch.server.admin.AdminPort;
 import io.matriarch.server.admin.AskedServer;
 import io.matriarch.server.config.AdminSettings;
+import io.matriarch.server.config.HttpAddresses;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.MetricsPort;
 import io.matriarch.server.config.QuorumTls;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.http.HttpAnswer;
+import io.matriarch.server.http.HttpHandler;
 import io.matriarch.server.http.HttpPort;
 import io.matriarch.server.http.HttpRequest;
 import io.matriarch.server.http.HttpServer;
@@ -20,6 +22,8 @@ import io.matriarch.server.tls.MemberCertificates;
 import io.matriarch.server.tls.OperatorTls;
 import io.matriarch.server.tls.TlsContext;
 import io.matriarch.wire.election.HostPort;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -75,19 +79,20 @@ public final class HttpPorts {
         }
         Gate gate = keys == null ? Gate.OPEN : new OperatorTls(keys, inClearText::incrementAndGet, callers);
         HttpPort port = new HttpPort("admin port", settings.host(), settings.port(), settings.idleMillis(), gate);
-        return opening.listen(port, admin).handle((bound, failure) -> {
-            if (failure != null) {
-                logBindFailure(settings, String.valueOf(failure.getMessage()));
-                return -1;
-            }
-            LOG.info(
-                    "server {} serves the admin API at {}://{}{}",
-                    config.self(),
-                    settings.tls() == null ? "http" : "https",
-                    new HostPort(settings.host(), bound.getPort()),
-                    settings.commandUrl());
-            return bound.getPort();
-        });
+        return listen(opening, port, admin, HttpAddresses.isAdminInherited(config))
+                .handle((bound, failure) -> {
+                    if (failure != null) {
+                        logBindFailure(settings, String.valueOf(failure.getMessage()));
+                        return -1;
+                    }
+                    LOG.info(
+                            "server {} serves the admin API at {}://{}{}",
+                            config.self(),
+                            settings.tls() == null ? "http" : "https",
+                            new HostPort(settings.host(), bound.getPort()),
+                            settings.commandUrl());
+                    return bound.getPort();
+                });
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // the handler logs the result
@@ -97,22 +102,49 @@ public final class HttpPorts {
         HostPort address = settings.address();
         HttpPort port =
                 new HttpPort("metrics port", address.host(), address.port(), HttpPort.DEFAULT_IDLE_MILLIS, gate);
-        opening.listen(port, this::serveMetrics).handle((bound, failure) -> {
-            if (failure == null) {
-                LOG.info(
-                        "server {} serves Prometheus metrics at {}://{}/metrics",
-                        config.self(),
-                        isTls ? "https" : "http",
-                        new HostPort(address.host(), bound.getPort()));
-            } else {
-                LOG.warn(
-                        "server {} {}; clients are not affected. Set a different metricsProvider.{} for"
-                                + " each server on this host",
-                        config.self(),
-                        failure.getMessage(),
-                        isTls ? "httpsPort" : "httpPort");
+        listen(opening, port, this::serveMetrics, HttpAddresses.isMetricsInherited(config))
+                .handle((bound, failure) -> {
+                    if (failure == null) {
+                        LOG.info(
+                                "server {} serves Prometheus metrics at {}://{}/metrics",
+                                config.self(),
+                                isTls ? "https" : "http",
+                                new HostPort(address.host(), bound.getPort()));
+                    } else {
+                        LOG.warn(
+                                "server {} {}; clients are not affected. Set a different metricsProvider.{} for"
+                                        + " each server on this host",
+                                config.self(),
+                                failure.getMessage(),
+                                isTls ? "httpsPort" : "httpPort");
+                    }
+                    return bound;
+                });
+    }
+
+    /**
+     * Opens a port. One that has its address from the client port also listens on loopback, where probes, the stop hook and local backups
+     * connect.
+     */
+    private CompletableFuture<InetSocketAddress> listen(
+            HttpServer opening, HttpPort port, HttpHandler handler, boolean isInherited) {
+        return opening.listen(port, handler).thenCompose(bound -> {
+            InetAddress address = bound.getAddress();
+            if (!isInherited || address.isAnyLocalAddress() || address.isLoopbackAddress()) {
+                return CompletableFuture.completedFuture(bound);
             }
-            return bound;
+            HttpPort local =
+                    new HttpPort(port.what(), HttpAddresses.LOOPBACK, bound.getPort(), port.idleMillis(), port.gate());
+            return opening.listen(local, handler).handle((unused, failure) -> {
+                if (failure != null) {
+                    LOG.warn(
+                            "server {} {}; it listens only on {}. Choose a free port to serve local callers too",
+                            config.self(),
+                            failure.getMessage(),
+                            port.host());
+                }
+                return bound;
+            });
         });
     }
 
