@@ -3,8 +3,11 @@ package io.matriarch.server.metrics;
 import io.matriarch.server.metrics.Family.Amount;
 import io.matriarch.server.metrics.Family.Sample;
 import io.matriarch.server.metrics.Family.Spread;
+import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Builds the fields of {@code mntr} and {@code /commands/monitor} in one of ZooKeeper's two formats (SURFACE-5.1).
@@ -35,13 +38,49 @@ final class MonitorFields {
             // A subject is no valid part of a key either.
             return;
         }
-        for (Sample sample : family.samples()) {
-            if (isLabelled) {
+        if (isLabelled) {
+            for (Sample sample : family.samples()) {
                 PrometheusText.visit(family, sample, (name, value) -> fields.put(name, finite(value)));
+            }
+        } else {
+            addPlain(family);
+        }
+    }
+
+    /**
+     * Deviation: ZooKeeper copies a label, such as the name of a znode, into the key. Exporters use the key as a metric name, and Prometheus
+     * discards a whole scrape for one invalid name. A label that is valid keeps its text. Another gets a number if its substitute is taken.
+     */
+    private void addPlain(Family family) {
+        Set<String> taken = new HashSet<>();
+        family.samples().forEach(sample -> taken.add(labelOf(sample)));
+        for (Sample sample : family.samples()) {
+            String label = labelOf(sample);
+            String valid = validName(label);
+            String unique = valid;
+            for (int number = 2; !valid.equals(label) && !taken.add(unique); number++) {
+                unique = valid + "_" + number;
+            }
+            addPlain(sample.labels().isEmpty() ? family.name() : unique + "_" + family.name(), family, sample);
+        }
+    }
+
+    private static String labelOf(Sample sample) {
+        return String.join("_", sample.labels().values());
+    }
+
+    /** Punctuation becomes an underscore, as in the exporters. Other characters get their code, so that names in any script stay distinct. */
+    private static String validName(String label) {
+        StringBuilder name = new StringBuilder();
+        for (int i = 0; i < label.length(); i++) {
+            char c = label.charAt(i);
+            if (c >= 0x80) {
+                name.append('u').append(HexFormat.of().toHexDigits(c));
             } else {
-                addPlain(family, sample);
+                name.append(Character.isLetterOrDigit(c) ? c : '_');
             }
         }
+        return name.toString();
     }
 
     /** Compat: JSON has no NaN, so ZooKeeper writes it as a string. */
@@ -49,9 +88,7 @@ final class MonitorFields {
         return Double.isFinite(value) ? value : (Object) Double.toString(value);
     }
 
-    private void addPlain(Family family, Sample sample) {
-        String name =
-                String.join("_", sample.labels().values()) + (sample.labels().isEmpty() ? "" : "_") + family.name();
+    private void addPlain(String name, Family family, Sample sample) {
         if (sample.value() instanceof Amount amount) {
             fields.put(name, amount.number());
         } else if (sample.value() instanceof Spread spread) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** Texts as an Apache server prints the same figures (SURFACE-5). */
@@ -38,6 +39,35 @@ class ReadingsTest {
                 # TYPE jvm_threads_state gauge
                 jvm_threads_state{state="a \\"b\\" \\\\c"} 7.0
                 """);
+    }
+
+    @Test
+    void mntr_hasOneValidKeyForEachZnodeWhateverItsName() {
+        Keyed<Counter> counters = metrics.counters("writes", "writes by znode");
+        Random random = new Random(1);
+        String alphabet = "ab_2-., :(){}\"\\\u00e9\u6f22";
+        for (int i = 0; i < 2 * Keyed.MAX_KEYS; i++) {
+            StringBuilder name = new StringBuilder();
+            random.ints(1 + random.nextInt(3), 0, alphabet.length()).forEach(at -> name.append(alphabet.charAt(at)));
+            counters.of(name.toString()).increment();
+        }
+
+        List<String> lines = readings(false)
+                .mntr()
+                .lines()
+                .filter(line -> line.contains("_writes"))
+                .toList();
+
+        assertThat(lines).hasSize(Keyed.MAX_KEYS + 1).allMatch(line -> line.matches("[A-Za-z0-9_]+\t\\d+"));
+    }
+
+    @Test
+    void mntr_keepsTheKeyOfAZnodeWithAValidName() {
+        Keyed<Counter> counters = metrics.counters("writes", "writes by znode");
+        List.of("a-b", "a-b", "a_b", "c.d").forEach(name -> counters.of(name).increment());
+
+        assertThat(readings(false).mntr().lines())
+                .contains("zk_a_b_writes\t1", "zk_a_b_2_writes\t2", "zk_c_d_writes\t1");
     }
 
     @Test
