@@ -3,6 +3,7 @@ package io.matriarch.logging;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.LogbackServiceProvider;
 import ch.qos.logback.core.CoreConstants;
+import io.matriarch.keys.internal.FileLimit;
 import java.util.Optional;
 import org.slf4j.spi.MDCAdapter;
 
@@ -29,7 +30,7 @@ public final class LogProvider extends LogbackServiceProvider {
         LogFallback fallback = new LogFallback(context);
         context.addConfigurationEventListener(fallback);
         String named = System.getProperty(LogConfigurator.FILE_PROPERTY);
-        if (named != null) {
+        if (named != null && isWithinLimit(named)) {
             super.initialize();
             // Replace the adapter that the superclass has installed.
             context.setMDCAdapter(mdc);
@@ -47,5 +48,15 @@ public final class LogProvider extends LogbackServiceProvider {
         file.ifPresentOrElse(LogbackXml::configure, () -> LogConfigurator.configureInCode(context));
         context.start();
         file.ifPresent(LogbackXml::follow);
+    }
+
+    private static boolean isWithinLimit(String file) {
+        try {
+            FileLimit.SETTINGS.check(file);
+            return true;
+        } catch (FileLimit.TooLargeException e) {
+            System.err.println(e.getMessage() + "; ignoring -D" + LogConfigurator.FILE_PROPERTY);
+            return false;
+        }
     }
 }

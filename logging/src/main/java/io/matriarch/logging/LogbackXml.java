@@ -6,6 +6,7 @@ import ch.qos.logback.classic.joran.JoranConfigurator;
 import ch.qos.logback.core.joran.spi.JoranException;
 import ch.qos.logback.core.model.Model;
 import ch.qos.logback.core.status.Status;
+import io.matriarch.keys.internal.FileLimit;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
@@ -106,6 +107,7 @@ final class LogbackXml {
         LogFallback fallback = new LogFallback(context);
         URI place = file.toUri();
         try {
+            FileLimit.SETTINGS.check(file.toString());
             configurator.setTopURL(place.toURL());
             Model model = configurator.buildModelFromSaxEventList(configurator
                     .populateSaxEventRecorder(new InputSource(place.toString()))
@@ -120,7 +122,7 @@ final class LogbackXml {
             printError(String.valueOf(e.getCause() == null ? e.getMessage() : e.getCause()));
             return false;
         } catch (IOException e) {
-            printError(e.toString());
+            printError(e instanceof FileLimit.TooLargeException ? String.valueOf(e.getMessage()) : e.toString());
             return false;
         }
         context.getStatusManager().getCopyOfStatusList().stream()

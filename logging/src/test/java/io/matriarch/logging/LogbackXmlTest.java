@@ -63,6 +63,13 @@ class LogbackXmlTest {
     }
 
     @Test
+    void fileAboveTheSizeLimit_isNotRead() throws IOException {
+        write("<configuration><root level=\"ERROR\"/></configuration>" + " ".repeat(1 << 20));
+        configured();
+        assertThat(level()).isEqualTo(Level.INFO);
+    }
+
+    @Test
     void fileMayBeCreatedChangedAndDeletedAtRunTime() throws IOException {
         LogbackXml file = configured();
         assertThat(level()).isEqualTo(Level.INFO);

@@ -5,6 +5,7 @@ import io.matriarch.core.peer.PeerStatus;
 import io.matriarch.core.port.Recovered;
 import io.matriarch.core.port.RecoverySink;
 import io.matriarch.core.quorum.Configuration;
+import io.matriarch.server.config.Excerpt;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.internal.BuildInfo;
@@ -124,7 +125,7 @@ public final class MatriarchServer implements AutoCloseable {
             FileSystem disk, @Nullable Route route, ServerConfig config, TraceListener... listeners) {
         long began = System.nanoTime();
         logBuild();
-        config.warnings().forEach(LOG::warn);
+        Excerpt.ofMessages(config.warnings()).forEach(LOG::warn);
         TlsKeys keys = checkFilesAndReadKeys(config);
         TlsMonitor certificates = new TlsMonitor(config.self(), keys);
         certificates.logStartupWarnings();

@@ -1,5 +1,6 @@
 package io.matriarch.keys.internal;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -25,17 +26,35 @@ public enum FileLimit {
     /**
      * Returns the content of a file. Reads at most one byte beyond the limit, because a pipe or a device reports no size.
      *
-     * @throws IOException if the file cannot be read or exceeds the limit, in which case the message names the file and the limit
+     * @throws IOException if the file cannot be read, or a {@link TooLargeException} if it exceeds the limit
      */
     public byte[] read(Path file) throws IOException {
-        int maxBytes = kilobytes * 1024;
         try (InputStream in = Files.newInputStream(file)) {
-            byte[] content = in.readNBytes(maxBytes + 1);
-            if (content.length > maxBytes) {
-                String limit = kilobytes < 1024 ? kilobytes + " KB" : kilobytes / 1024 + " MB";
-                throw new IOException(file + " is larger than " + limit + ", the limit for " + kind);
-            }
+            byte[] content = in.readNBytes(kilobytes * 1024 + 1);
+            check(file.toString(), content.length);
             return content;
+        }
+    }
+
+    /** Refuses a file that exceeds the limit, before other code reads it. Accepts a name that is not that of a regular file. */
+    public void check(String fileName) throws TooLargeException {
+        File file = new File(fileName);
+        check(fileName, file.isFile() ? file.length() : 0);
+    }
+
+    private void check(String fileName, long sizeBytes) throws TooLargeException {
+        if (sizeBytes > kilobytes * 1024L) {
+            String limit = kilobytes < 1024 ? kilobytes + " KB" : kilobytes / 1024 + " MB";
+            throw new TooLargeException(fileName + " is larger than " + limit + ", the limit for " + kind);
+        }
+    }
+
+    /** Thrown for a file that exceeds its limit. The message names both. */
+    public static final class TooLargeException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        TooLargeException(String message) {
+            super(message);
         }
     }
 }

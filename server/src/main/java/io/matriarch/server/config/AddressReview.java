@@ -25,6 +25,10 @@ import org.jspecify.annotations.Nullable;
 @Internal
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that @hidden applies to classes
 public final class AddressReview {
+    /** Follows the advice to use a local address in this server's line. */
+    static final String FIX_OWN_ADDRESS =
+            "or set quorumListenOnAllIPs=true if this server is behind NAT; if the line describes another server, myid is wrong";
+
     private static final String FIX_NAME = "correct the name in /etc/hosts or DNS";
 
     private final ServerConfig config;
@@ -71,6 +75,15 @@ public final class AddressReview {
     /** Reviews {@code members} and the client addresses. Blocks for up to two seconds, so a start must not wait for it. */
     public static List<Finding> of(ServerConfig config, List<MemberConfig> members) {
         return of(config, members, LocalHosts.bySystem(LocalHosts.LOOKUP_MILLIS));
+    }
+
+    /** Returns the fix for a failure to listen on {@code address}, which is {@code ifLocal} if this host has the address. */
+    public static String fixForListener(InetAddress address, String ifLocal) {
+        return LocalHosts.canListenOn(address)
+                ? ifLocal
+                : address.getHostAddress()
+                        + " is not an address of this machine; use a local address. For the quorum or"
+                        + " election port, correct this server's line, " + FIX_OWN_ADDRESS;
     }
 
     static List<Finding> of(ServerConfig config, List<MemberConfig> members, LocalHosts machine) {
@@ -136,7 +149,8 @@ public final class AddressReview {
                     + (isMeantAsLoopback(own.host()) ? "use the address that the peers use" : FIX_NAME)
                     + ", or set quorumListenOnAllIPs=true";
         }
-        return firstIsNotLocal(own.host(), own.resolved());
+        String problem = firstIsNotLocal(own.host(), own.resolved());
+        return problem == null ? null : problem + ", " + FIX_OWN_ADDRESS;
     }
 
     private @Nullable String problemOfPeer(Endpoint peer) {

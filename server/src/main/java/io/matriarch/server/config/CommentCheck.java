@@ -21,21 +21,25 @@ final class CommentCheck {
             Set.of("*", "conf", "cons", "crst", "dirs", "dump", "envi", "srst", "stat", "stmk", "wchc", "wchp", "wchs");
 
     private final Settings settings;
+    /** The values that have or may have a comment. */
+    private final List<Settings.Given> commented;
 
     CommentCheck(Settings settings) {
         this.settings = settings;
+        this.commented = settings.given().stream()
+                .filter(given -> hasComment(given) || mayHaveComment(given))
+                .toList();
     }
 
     /** Returns the error with its real cause, if it is about a value that has a comment. */
     String explain(String problem) {
-        for (Settings.Given given : settings.given()) {
-            boolean isCertain = hasComment(given);
-            if ((isCertain || mayHaveComment(given)) && problem.startsWith(given.subject())) {
-                return isCertain ? given.subject() + TrailingComment.ADVICE : problem + "; " + POSSIBLE;
+        for (Settings.Given given : commented) {
+            if (problem.startsWith(given.subject())) {
+                return hasComment(given) ? given.subject() + TrailingComment.ADVICE : problem + "; " + POSSIBLE;
             }
         }
         // A refusal shows no warnings, so an error that follows from another setting must name that setting's comment.
-        for (Settings.Given given : settings.given()) {
+        for (Settings.Given given : commented) {
             if (problem.contains(" " + given.key() + "=") && hasComment(given)) {
                 return problem + "; " + given.name() + " " + TrailingComment.ADVICE;
             }

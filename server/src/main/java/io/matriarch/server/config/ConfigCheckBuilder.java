@@ -99,8 +99,8 @@ final class ConfigCheckBuilder {
         return new ConfigLine(
                 setting.file(),
                 setting.line(),
-                key,
-                Secrets.shown(key, setting.value()),
+                Excerpt.ofValue(key),
+                Excerpt.ofValue(Secrets.shown(key, setting.value())),
                 effect,
                 Secrets.shownMessage(setting.value(), meaning));
     }
@@ -135,7 +135,7 @@ final class ConfigCheckBuilder {
         } else {
             return null;
         }
-        return new ConfigLine(null, 0, name, Secrets.shown(name, value), effect, meaning);
+        return new ConfigLine(null, 0, name, Excerpt.ofValue(Secrets.shown(name, value)), effect, meaning);
     }
 
     private List<ConfigLine> defaults() {

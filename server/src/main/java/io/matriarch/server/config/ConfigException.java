@@ -2,7 +2,7 @@ package io.matriarch.server.config;
 
 import java.util.List;
 
-/** Thrown when a configuration is invalid. It lists every error found, not only the first. */
+/** Thrown when a configuration is invalid. {@link #problems} lists every error found, and the message the first 20. */
 public final class ConfigException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -37,7 +37,7 @@ public final class ConfigException extends RuntimeException {
         StringBuilder text = new StringBuilder(what)
                 .append(" is invalid, ")
                 .append(problems.size() == 1 ? "1 problem:" : problems.size() + " problems:");
-        for (String problem : problems) {
+        for (String problem : Excerpt.ofMessages(problems)) {
             text.append(System.lineSeparator()).append("  ").append(problem);
         }
         return text.toString();

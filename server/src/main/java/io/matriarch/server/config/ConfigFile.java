@@ -22,10 +22,12 @@ final class ConfigFile {
     private ConfigFile() {}
 
     /** Returns the settings in {@code content}, in order. A key can occur more than once. */
-    static List<Setting> read(Path file, byte[] content) {
+    static List<Setting> read(Path file, byte[] content) throws ConfigLimits.ExceededException {
         // Compat: ZooKeeper reads the file as Latin-1 with Unicode escapes. Only files with a byte order mark, which it
         // cannot read, are decoded differently.
-        return parse(file.toString(), TextFileDecoder.decode(content, StandardCharsets.ISO_8859_1));
+        String text = TextFileDecoder.decode(content, StandardCharsets.ISO_8859_1);
+        ConfigLimits.checkLines(file.toString(), text);
+        return parse(file.toString(), text);
     }
 
     static List<Setting> parse(String fileName, String text) {

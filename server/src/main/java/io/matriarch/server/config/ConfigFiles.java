@@ -32,7 +32,16 @@ final class ConfigFiles {
     private boolean readFile(Path file, boolean isDynamic) {
         List<Setting> read;
         try {
-            read = ConfigFile.read(file, settings.read(file, FileLimit.SETTINGS));
+            List<Setting> all = ConfigFile.read(file, settings.read(file, FileLimit.SETTINGS));
+            read = ConfigLimits.examined(file.toString(), all);
+            if (read.size() < all.size()) {
+                settings.warnings()
+                        .add(file + ": " + (all.size() - read.size()) + " lines have no effect, because later lines"
+                                + " set the same keys; remove them");
+            }
+        } catch (ConfigLimits.ExceededException e) {
+            settings.problems().add(String.valueOf(e.getMessage()));
+            return false;
         } catch (IOException e) {
             settings.problems().add(file + ": cannot be read: " + TextFileDecoder.describeReadError(e));
             return false;

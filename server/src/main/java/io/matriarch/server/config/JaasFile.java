@@ -76,17 +76,19 @@ final class JaasFile {
     }
 
     /** Returns the file that the option names, or null if the JVM has to load the configuration. */
-    private static @Nullable Path localFile(String option) {
+    private static @Nullable Path localFile(String option) throws IOException {
         // Compat: the JVM accepts a URL, ${property} references, and a leading = that excludes the files listed in
         // java.security.
         String name = option.startsWith("=") ? option.substring(1) : option;
         boolean isOwn = option.equals(System.getProperty(OPTION));
-        if (isOwn && (name.contains("${") || name.matches("(?!file:)\\w{2,}:.*") || hasOtherSources())) {
+        if (isOwn && (name.contains("${") || name.matches("(?!file:)\\w{2,}:.*"))) {
             return null;
         }
         Path file = Path.of(name.startsWith("file:") ? pathOf(name) : name).toAbsolutePath();
+        // The JVM reads the file without a limit when it looks for other sources.
+        FileLimit.SETTINGS.check(file.toString());
         boolean isPipe = Files.exists(file) && !Files.isRegularFile(file) && !Files.isDirectory(file);
-        return isPipe ? null : file;
+        return isPipe || (isOwn && hasOtherSources()) ? null : file;
     }
 
     private static String pathOf(String url) {

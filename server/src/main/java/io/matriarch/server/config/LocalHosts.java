@@ -38,7 +38,7 @@ interface LocalHosts {
 
     /** Returns whether a connection to {@code address} stays on this machine. */
     default boolean hasAddress(InetAddress address) {
-        return isOnInterface(address);
+        return address.isLoopbackAddress() || isOnInterface(address);
     }
 
     /** Returns an implementation that uses the system resolver, with the given timeout, and this machine's network interfaces. */
@@ -47,8 +47,7 @@ interface LocalHosts {
             @Override
             public @Nullable String foreignAddressesOf(String host) {
                 List<InetAddress> addresses = addressesOf(List.of(host)).get(host);
-                return addresses == null
-                                || addresses.stream().anyMatch(address -> isOnInterface(address) || canBind(address))
+                return addresses == null || addresses.stream().anyMatch(address -> canListenOn(address))
                         ? null
                         : addresses.stream().map(InetAddress::getHostAddress).collect(Collectors.joining(", "));
             }
@@ -96,11 +95,14 @@ interface LocalHosts {
         }
     }
 
+    /** Returns whether this machine has the address. It need not have every loopback address. */
+    static boolean canListenOn(InetAddress address) {
+        return isOnInterface(address) || canBind(address);
+    }
+
     private static boolean isOnInterface(InetAddress address) {
         try {
-            return address.isAnyLocalAddress()
-                    || address.isLoopbackAddress()
-                    || NetworkInterface.getByInetAddress(address) != null;
+            return address.isAnyLocalAddress() || NetworkInterface.getByInetAddress(address) != null;
         } catch (SocketException e) {
             // The interfaces cannot be listed. If the address is not local, binding will fail later.
             return true;

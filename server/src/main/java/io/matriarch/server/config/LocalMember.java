@@ -107,7 +107,8 @@ final class LocalMember {
             sid = new ServerId(Long.parseLong(text));
         } catch (NumberFormatException e) {
             settings.problems()
-                    .add(file + ":1: '" + text + "' is not a number; must be this server's id, one of " + sids());
+                    .add(file + ":1: '" + Excerpt.ofValue(text) + "' is not a number; must be this server's id, one of "
+                            + sids());
             return null;
         }
         if (settings.line("server." + sid) == null) {
@@ -225,10 +226,7 @@ final class LocalMember {
     /** Compat: operators raise electionPortBindRetry to wait until DNS has the address of a restarted pod. */
     private void checkPeerHost(String key, String host) {
         checkSyntax(key, host);
-        String error = whyNotLocal(
-                host,
-                "or set quorumListenOnAllIPs=true if this server is behind NAT; if the line describes"
-                        + " another server, myid is wrong");
+        String error = whyNotLocal(host, AddressReview.FIX_OWN_ADDRESS);
         int attempts = settings.parsed(NetworkKeys.BIND_RETRIES);
         if (error != null && (attempts == 0 || attempts > NetworkKeys.BIND_RETRIES.defaultValue())) {
             settings.warn(key, error);

@@ -71,9 +71,9 @@ public final class Secrets {
         return JOINED_SECRET.matcher(TrailingComment.removeFrom(value)).find() ? JOINED_ADVICE : TrailingComment.ADVICE;
     }
 
-    /** Returns any message, cut off at a joined secret. A message about one setting can quote the value of another. */
+    /** Returns any message, shortened, and cut off at a joined secret. A message about one setting can quote the value of another. */
     static String shownText(String message) {
-        return QUOTED_SECRET.matcher(message).replaceAll("$1" + HIDDEN + ": " + JOINED_ADVICE);
+        return Excerpt.ofMessage(QUOTED_SECRET.matcher(message).replaceAll("$1" + HIDDEN + ": " + JOINED_ADVICE));
     }
 
     /** Returns any line of a file with its value masked if it could be a secret. */

@@ -26,6 +26,7 @@ record Setting(String file, int line, String key, String value) {
 
     /** Returns the text with which every message about this setting starts. */
     String subject() {
-        return file + (line == 0 ? "" : ":" + line) + ": " + key + "=" + Secrets.shown(key, value) + ": ";
+        return file + (line == 0 ? "" : ":" + line) + ": " + Excerpt.ofValue(key) + "="
+                + Excerpt.ofValue(Secrets.shown(key, value)) + ": ";
     }
 }

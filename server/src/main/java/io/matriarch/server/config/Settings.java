@@ -75,8 +75,9 @@ final class Settings implements ConfigErrorSink {
     /** Replaces the errors that a trailing comment has caused with one error that names it, and masks joined secrets. */
     private List<String> explained(List<String> errors) {
         List<String> explained = new ArrayList<>();
+        CommentCheck comments = new CommentCheck(this);
         for (String error : errors) {
-            String cause = new CommentCheck(this).explain(error);
+            String cause = comments.explain(error);
             if (cause.equals(error) || !explained.contains(cause)) {
                 explained.add(cause);
             }
@@ -333,7 +334,7 @@ final class Settings implements ConfigErrorSink {
     }
 
     static String optionText(String property, String value, String text) {
-        return "-D" + property + "=" + Secrets.shown(property, value) + ": " + text;
+        return "-D" + property + "=" + Excerpt.ofValue(Secrets.shown(property, value)) + ": " + text;
     }
 
     /** Warns about a JVM option that is unsupported or probably misspelled. */

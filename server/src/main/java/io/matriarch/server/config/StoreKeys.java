@@ -1,5 +1,6 @@
 package io.matriarch.server.config;
 
+import io.matriarch.keys.internal.FileLimit;
 import io.matriarch.keys.internal.KeyStoreLoader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -59,6 +60,10 @@ final class StoreKeys {
         Path path;
         try {
             path = Path.of(fileName);
+            FileLimit.KEY_STORE.check(fileName);
+        } catch (FileLimit.TooLargeException e) {
+            settings.add(location, "cannot be read: " + e.getMessage());
+            return null;
         } catch (InvalidPathException e) {
             settings.add(location, "is not a valid path: " + e.getReason());
             return null;
@@ -109,6 +114,9 @@ final class StoreKeys {
         }
         try {
             return KeyStoreFile.readPassword(Path.of(path));
+        } catch (FileLimit.TooLargeException e) {
+            settings.add(passwordPath, "cannot be read: " + e.getMessage());
+            return null;
         } catch (IOException | InvalidPathException e) {
             // Omit the exception's message, which quotes the path. The value could be a password entered by mistake.
             settings.add(
