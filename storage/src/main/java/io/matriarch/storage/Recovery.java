@@ -426,6 +426,7 @@ final class Recovery {
                     ensemble,
                     repair == null ? null : repair.damage(),
                     new KeeperMembersFile(files, layout).read(notices),
+                    new SessionSecretFile(files, layout).read(notices),
                     origin));
         } catch (MalformedException unusable) {
             throw new StorageException(

@@ -161,6 +161,11 @@ public final class StorageLane {
             });
         } else if (effect instanceof Effect.DiscardHistory discard) {
             changeHistory("discarding the unused database", () -> discard(discard.hadZnodes()));
+        } else if (effect instanceof Effect.StoreSessionSecret store) {
+            onDisk("storing the session secret", () -> {
+                log.force();
+                new SessionSecretFile(files, layout).write(store.secret());
+            });
         } else if (effect instanceof Effect.StoreKeeperMembers store) {
             onDisk("storing the Keeper members", () -> {
                 log.force();

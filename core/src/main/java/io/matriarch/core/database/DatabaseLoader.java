@@ -109,6 +109,7 @@ public final class DatabaseLoader implements RecoverySink {
                 state.ensemble(),
                 state.damage(),
                 state.keeperMembers(),
+                state.sessionSecret(),
                 state.origin());
     }
 

@@ -10,6 +10,7 @@ import io.matriarch.wire.client.Reply;
 import io.matriarch.wire.disk.SnapshotPiece;
 import io.matriarch.wire.election.Notification;
 import io.matriarch.wire.election.RepairMessage;
+import io.matriarch.wire.quorum.EnsembleSecret;
 import io.matriarch.wire.quorum.KeeperMembers;
 import io.matriarch.wire.quorum.QuorumPacket;
 import org.jspecify.annotations.Nullable;
@@ -302,6 +303,9 @@ public sealed interface Effect {
 
     /** Stores the last known support of each server for Keeper's operations (KEEPER-6). */
     record StoreKeeperMembers(long ticket, KeeperMembers members) implements StorageEffect {}
+
+    /** Stores or removes the ensemble's secret for session passwords (ZAB-22). */
+    record StoreSessionSecret(long ticket, EnsembleSecret secret) implements StorageEffect {}
 
     /** Stores the ID of the ensemble that the history belongs to (ZAB-20). */
     record StoreEnsembleId(long ticket, EnsembleId ensemble) implements StorageEffect {}

@@ -3,6 +3,7 @@ package io.matriarch.core.port;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.Zxid;
+import io.matriarch.wire.quorum.EnsembleSecret;
 import io.matriarch.wire.quorum.KeeperMembers;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +39,7 @@ public record Recovered(
         EnsembleId ensemble,
         @Nullable Damage damage,
         KeeperMembers keeperMembers,
+        EnsembleSecret sessionSecret,
         HistoryOrigin origin) {
     /** An undamaged history without an ensemble ID. */
     public Recovered(
@@ -65,6 +67,7 @@ public record Recovered(
                 EnsembleId.NONE,
                 null,
                 KeeperMembers.NONE,
+                EnsembleSecret.NONE,
                 HistoryOrigin.MEMBER);
     }
 

@@ -1,6 +1,7 @@
 package io.matriarch.core.port;
 
 import io.matriarch.wire.EnsembleId;
+import io.matriarch.wire.quorum.EnsembleSecret;
 import io.matriarch.wire.quorum.KeeperMembers;
 import org.jspecify.annotations.Nullable;
 
@@ -18,10 +19,19 @@ public record StoredState(
         EnsembleId ensemble,
         @Nullable Damage damage,
         KeeperMembers keeperMembers,
+        EnsembleSecret sessionSecret,
         HistoryOrigin origin) {
-    /** The state of a server that has never had the Keeper setting. */
+    /** The state of a server that has never had the Keeper setting or a session secret. */
     public StoredState(
             long acceptedEpoch, long currentEpoch, boolean isTrusted, EnsembleId ensemble, @Nullable Damage damage) {
-        this(acceptedEpoch, currentEpoch, isTrusted, ensemble, damage, KeeperMembers.NONE, HistoryOrigin.MEMBER);
+        this(
+                acceptedEpoch,
+                currentEpoch,
+                isTrusted,
+                ensemble,
+                damage,
+                KeeperMembers.NONE,
+                EnsembleSecret.NONE,
+                HistoryOrigin.MEMBER);
     }
 }

@@ -4,11 +4,13 @@ import io.matriarch.wire.Bytes;
 import io.matriarch.wire.JuteWriter;
 import io.matriarch.wire.client.ConnectResponse;
 import io.matriarch.wire.client.SessionPassword;
+import io.matriarch.wire.quorum.EnsembleSecret;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +25,7 @@ public final class SessionPasswords {
     /** Stands for ZooKeeper's formula in a list of secrets. Anyone can derive those passwords. */
     public static final String ZOOKEEPER = "zookeeper";
 
-    /** The passwords of a server without secrets. */
+    /** ZooKeeper's passwords. */
     public static final SessionPasswords DERIVABLE = new SessionPasswords(List.of(ZOOKEEPER));
 
     private static final Bytes MAGIC = Bytes.utf8("MTRC");
@@ -31,6 +33,7 @@ public final class SessionPasswords {
     private static final int FINGERPRINT_BYTES = 4;
 
     private final List<String> secrets;
+    private final boolean isGenerated;
 
     /** The result of verifying a password. */
     public enum Match {
@@ -43,10 +46,59 @@ public final class SessionPasswords {
 
     /** Creates the passwords for a list that is not empty. */
     public SessionPasswords(List<String> secrets) {
+        this(secrets, false);
+    }
+
+    private SessionPasswords(List<String> secrets, boolean isGenerated) {
         if (secrets.isEmpty() || secrets.contains("")) {
             throw new IllegalArgumentException("session passwords need a secret");
         }
         this.secrets = List.copyOf(secrets);
+        this.isGenerated = isGenerated;
+    }
+
+    /**
+     * Returns the setting of a server without a secret file, which uses the secret of its ensemble.
+     *
+     * @param random {@link EnsembleSecret#VALUE_BYTES} bytes that become that secret if this server must create it. The host supplies them,
+     *     because the core's seed can be guessed.
+     */
+    public static SessionPasswords generated(byte[] random) {
+        return new SessionPasswords(List.of(HexFormat.of().formatHex(random)), true);
+    }
+
+    boolean isGenerated() {
+        return isGenerated;
+    }
+
+    /** Returns the secret for an ensemble that this server founds. */
+    EnsembleSecret newSecret() {
+        return isGenerated ? EnsembleSecret.active(secrets.get(0)) : EnsembleSecret.NONE;
+    }
+
+    /** Retires {@code ensemble} if this server's file issues ZooKeeper's passwords, so that they stay valid when the file is removed. */
+    EnsembleSecret restrict(EnsembleSecret ensemble) {
+        return secrets.get(0).equals(ZOOKEEPER) ? ensemble.retired() : ensemble;
+    }
+
+    /**
+     * Returns the passwords of a server with this setting in an ensemble with that secret. A file that accepts derivable passwords also
+     * accepts the ensemble's, so the steps that change the passwords are the same for all ensembles.
+     */
+    SessionPasswords including(EnsembleSecret ensemble) {
+        if (isGenerated) {
+            return switch (ensemble.state()) {
+                case NONE -> DERIVABLE;
+                case LOST -> this;
+                case ACTIVE -> new SessionPasswords(List.of(ensemble.value()));
+                case RETIRED -> new SessionPasswords(List.of(ZOOKEEPER, ensemble.value()));
+            };
+        }
+        return ensemble.hasValue() && secrets.contains(ZOOKEEPER)
+                ? new SessionPasswords(Stream.concat(secrets.stream(), Stream.of(ensemble.value()))
+                        .distinct()
+                        .toList())
+                : this;
     }
 
     /** Returns the password that a handshake gives to the client. */
@@ -101,7 +153,9 @@ public final class SessionPasswords {
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof SessionPasswords passwords && secrets.equals(passwords.secrets);
+        return other instanceof SessionPasswords passwords
+                && secrets.equals(passwords.secrets)
+                && isGenerated == passwords.isGenerated;
     }
 
     @Override

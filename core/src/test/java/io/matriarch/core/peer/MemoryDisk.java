@@ -18,6 +18,7 @@ import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.Provenance;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.disk.SnapshotPiece;
+import io.matriarch.wire.quorum.EnsembleSecret;
 import io.matriarch.wire.quorum.KeeperMembers;
 import io.matriarch.wire.txn.Txn;
 import java.util.ArrayList;
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 /** What a server's storage holds: exactly what was made durable, so that a crash is to forget the server and keep this. */
 public final class MemoryDisk {
     private EnsembleId ensemble = EnsembleId.NONE;
+    private EnsembleSecret secret = EnsembleSecret.NONE;
     private final List<LogEntry> log = new ArrayList<>();
     private final Map<Long, List<SnapshotPiece>> unfinished = new LinkedHashMap<>();
     private final Map<Long, Zxid> readThrough = new LinkedHashMap<>();
@@ -98,6 +100,15 @@ public final class MemoryDisk {
         return ensemble;
     }
 
+    public EnsembleSecret secret() {
+        return secret;
+    }
+
+    public MemoryDisk withSecret(EnsembleSecret value) {
+        secret = value;
+        return this;
+    }
+
     public MemoryDisk ofEnsemble(EnsembleId id) {
         ensemble = id;
         return this;
@@ -150,15 +161,15 @@ public final class MemoryDisk {
         DatabaseLoader loader = new DatabaseLoader(false);
         HistoryOrigin origin = new HistoryOrigin(mark, isDeclaredNew, record);
         if (damage != null) {
-            loader.finished(
-                    new StoredState(acceptedEpoch, currentEpoch, false, ensemble, damage, KeeperMembers.NONE, origin));
+            loader.finished(new StoredState(
+                    acceptedEpoch, currentEpoch, false, ensemble, damage, KeeperMembers.NONE, secret, origin));
             return loader.recovered();
         }
         loader.snapshotStarted(snapshotZxid);
         snapshot.forEach(loader::snapshotPiece);
         log.stream().filter(e -> e.zxid().isAfter(snapshotZxid)).forEach(loader::logEntry);
-        loader.finished(
-                new StoredState(acceptedEpoch, currentEpoch, isTrusted, ensemble, null, KeeperMembers.NONE, origin));
+        loader.finished(new StoredState(
+                acceptedEpoch, currentEpoch, isTrusted, ensemble, null, KeeperMembers.NONE, secret, origin));
         return loader.recovered();
     }
 
@@ -175,6 +186,8 @@ public final class MemoryDisk {
             mark = store.mark();
         } else if (effect instanceof Effect.StoreEnsembleId store) {
             ensemble = store.ensemble();
+        } else if (effect instanceof Effect.StoreSessionSecret store) {
+            secret = store.secret();
         } else if (effect instanceof Effect.StoreAdmissions store) {
             record = store.record();
         } else if (effect instanceof Effect.DiscardHistory) {
@@ -214,7 +227,7 @@ public final class MemoryDisk {
         copy.committed = committed;
         copy.lastSeen = lastSeen;
         copy.isTrusted = isTrusted;
-        return copy.ofEnsemble(ensemble).marked(mark).damaged(damage);
+        return copy.ofEnsemble(ensemble).withSecret(secret).marked(mark).damaged(damage);
     }
 
     void write(Effect.WriteSnapshot effect) {

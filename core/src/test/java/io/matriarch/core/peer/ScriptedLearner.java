@@ -51,7 +51,7 @@ public final class ScriptedLearner {
 
     /** A server of a later release, which announces every bit that is free today. */
     public ScriptedLearner ofALaterRelease() {
-        capabilities = OURS | Capabilities.HEARTBEATS | -1 << 25;
+        capabilities = OURS | Capabilities.HEARTBEATS | -1 << 26;
         return this;
     }
 
@@ -66,6 +66,11 @@ public final class ScriptedLearner {
         capabilities |= OURS | Capabilities.IDENTIFIES;
         ensemble = id;
         directory = firstDirectory;
+        return this;
+    }
+
+    public ScriptedLearner sharingSecrets() {
+        capabilities |= Capabilities.SHARES_SECRET;
         return this;
     }
 

@@ -73,6 +73,8 @@ public final class PacketType {
 
     /** Matriarch only, L to F,O: the {@link KeeperMembers} that the leader knows. */
     public static final int KEEPERMEMBERS = 70;
+    /** Matriarch only, both directions: the sender's {@link EnsembleSecret} (ZAB-22). */
+    public static final int SESSIONSECRET = 71;
 
     /** Matriarch only, F,O to L and echoed: tests the connection during synchronization (ZAB-R31). */
     public static final int KEEPALIVE = 80;
@@ -100,6 +102,8 @@ public final class PacketType {
             return "PROVENANCE";
         } else if (type == KEEPERMEMBERS) {
             return "KEEPERMEMBERS";
+        } else if (type == SESSIONSECRET) {
+            return "SESSIONSECRET";
         } else if (type == KEEPALIVE) {
             return "KEEPALIVE";
         } else if (type == SLOWDOWN) {

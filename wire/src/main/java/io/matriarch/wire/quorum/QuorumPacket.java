@@ -139,7 +139,8 @@ public record QuorumPacket(
 
     @Override
     public String toString() {
-        return PacketType.name(type) + " 0x" + Long.toHexString(zxid) + (data == null ? "" : " " + data)
+        return PacketType.name(type) + " 0x" + Long.toHexString(zxid)
+                + (data == null || type == PacketType.SESSIONSECRET ? "" : " " + data)
                 + (auth == null ? "" : " " + auth);
     }
 }

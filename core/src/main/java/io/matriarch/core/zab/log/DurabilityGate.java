@@ -8,6 +8,7 @@ import io.matriarch.core.port.LogEntry;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.Zxid;
+import io.matriarch.wire.quorum.EnsembleSecret;
 import io.matriarch.wire.quorum.KeeperMembers;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -82,6 +83,10 @@ public final class DurabilityGate {
 
     void discardHistory(boolean hadZnodes) {
         out.emit(new Effect.DiscardHistory(++issued, hadZnodes));
+    }
+
+    public void storeSessionSecret(EnsembleSecret secret) {
+        out.emit(new Effect.StoreSessionSecret(++issued, secret));
     }
 
     public void storeKeeperMembers(KeeperMembers members) {

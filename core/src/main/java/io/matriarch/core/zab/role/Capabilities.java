@@ -6,7 +6,7 @@ import io.matriarch.wire.quorum.KeeperMembers.Support;
 
 /**
  * The capability bits for Matriarch's protocol extensions, which leaders and learners exchange in discovery. A peer ignores the bits that it
- * does not know. Bits 0 to 15 are in use, and 16 to 24 hold the {@link Standing}. The next capability takes bit 25, which is {@code 1 << 25};
+ * does not know. Bits 0 to 15 and 25 are in use, and 16 to 24 hold the {@link Standing}. The next capability takes {@code 1 << 26};
  * see "Capabilities" in docs/internals/protocol/zab.md.
  */
 public final class Capabilities {
@@ -58,9 +58,12 @@ public final class Capabilities {
     /** Has {@link #KEEPER}, and grants TTL znodes as a leader. */
     public static final int KEEPER_TTL = 0x8000;
 
+    /** Stores the ensemble's session secret, and understands SESSIONSECRET (ZAB-22). Tools do not announce it. */
+    public static final int SHARES_SECRET = 1 << 25;
+
     /** The capabilities of every Matriarch server. {@link #of} adds those that depend on the configuration. */
     public static final int OUR_CAPABILITIES =
-            TRUNCATES_EXACTLY | CUMULATIVE | ROLLS_OVER | TRANSFERS | PREPARES | IDENTIFIES;
+            TRUNCATES_EXACTLY | CUMULATIVE | ROLLS_OVER | TRANSFERS | PREPARES | IDENTIFIES | SHARES_SECRET;
 
     /** Reserved for the release that needs more than 32 bits. It will mean that the peer accepts a packet with further capabilities. */
     public static final int HAS_MORE = 1 << 31;
