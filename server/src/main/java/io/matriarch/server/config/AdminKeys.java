@@ -31,12 +31,14 @@ public final class AdminKeys {
                     "admin.serverPort", AdminSettings.DEFAULT_PORT, "", Section.MAX_PORT)
             .doc("The admin server listens on this port. 0 selects a free port.");
     static final Key<String> ADMIN_ADDRESS = SECTION.address("admin.serverAddress")
+            .shownDefault("the client port's address, and loopback")
             .doc("The admin server listens on this address. See [restricting access](security.md#the-admin-port).");
     static final Key<String> ADMIN_URL = SECTION.key("admin.commandURL", new UrlPath(), "/commands")
             .doc("The admin commands are served under this path.");
     static final Key<Integer> ADMIN_IDLE_TIMEOUT = SECTION.integerOrDefault(
                     "admin.idleTimeout", 30_000, "ms", Integer.MAX_VALUE)
-            .doc("The server closes a connection that is idle for this long.");
+            .doc(
+                    "The server closes a connection that is idle for this long, or misses this [deadline](http.md#deadlines).");
     static final Key<Boolean> ADMIN_HTTPS = SECTION.boolOrDefault("admin.forceHttps", false)
             .sinceZooKeeper3(6)
             .protectiveIf(true)
@@ -88,7 +90,7 @@ public final class AdminKeys {
 
     private AdminKeys() {}
 
-    static AdminSettings admin(Settings settings) {
+    static AdminSettings admin(Settings settings, LocalMember own) {
         if (!settings.get(ADMIN_ENABLED)) {
             return AdminSettings.NONE;
         }
@@ -96,7 +98,7 @@ public final class AdminKeys {
         QuorumTls tls = isTls ? tls(settings) : null;
         return new AdminSettings(
                 !isTls || tls != null,
-                settings.get(ADMIN_ADDRESS),
+                HttpAddresses.host(settings, ADMIN_ADDRESS, own),
                 settings.get(ADMIN_PORT),
                 settings.isGiven(ADMIN_PORT) || settings.isGiven(ADMIN_ADDRESS),
                 settings.get(ADMIN_URL),

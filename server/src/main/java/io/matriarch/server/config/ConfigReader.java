@@ -133,8 +133,8 @@ final class ConfigReader {
         readZnodesAndAccess(own.id(), clientTls != null);
         EnsembleKeys.checkReconfig(settings, membership, file.getParent());
         builder.observers(ObserverKeys.observers(settings));
-        builder.admin(AdminKeys.admin(settings));
-        MetricsKeys.read(settings, builder);
+        builder.admin(AdminKeys.admin(settings, own));
+        MetricsKeys.read(settings, own, builder);
         builder.floods(ThrottlingKeys.floods(settings));
         AuditKeys.checkLogger(settings);
         builder.leadership(new LeadershipSettings(

@@ -47,6 +47,7 @@ public final class MetricsKeys {
             .doc("The Prometheus endpoint accepts [HTTPS](security.md#the-metrics-port) on this port.");
     static final Key<String> METRICS_ADDRESS = SECTION.address("metricsProvider.httpHost")
             .fileOnlyInZooKeeper()
+            .shownDefault("the client port's address, and loopback")
             .doc("The Prometheus endpoint listens on this address.");
     static final Key<Boolean> JVM_METRICS = SECTION.key(
                     "metricsProvider.exportJvmInfo", BooleanSyntax.TRUE_OR_ANYTHING, true)
@@ -67,7 +68,7 @@ public final class MetricsKeys {
 
     private MetricsKeys() {}
 
-    static void read(Settings settings, ServerConfig.Builder builder) {
+    static void read(Settings settings, LocalMember own, ServerConfig.Builder builder) {
         String provider = settings.get(METRICS_PROVIDER);
         boolean isPrometheus = provider.equals(PACKAGE + "prometheus.PrometheusMetricsProvider");
         if (!isPrometheus && !provider.isEmpty() && !provider.startsWith(PACKAGE + "impl.")) {
@@ -82,7 +83,7 @@ public final class MetricsKeys {
                     "opens no port, because " + METRICS_PROVIDER + " is not ZooKeeper's Prometheus provider");
         }
 
-        String host = settings.get(METRICS_ADDRESS);
+        String host = HttpAddresses.host(settings, METRICS_ADDRESS, own);
         List<MetricsPort> ports = isPrometheus ? ports(settings, host) : List.of();
         if (MetricsPort.requireTls(ports) && !settings.isGiven(AdminKeys.ADMIN_ENABLED)) {
             settings.warn(
