@@ -5,8 +5,6 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 
 /**
  * A small HTTP server that responds to GET, HEAD and OPTIONS requests for fixed paths. OPTIONS gets the status of GET, because it is the
@@ -16,15 +14,10 @@ public final class HttpEndpoint implements AutoCloseable {
     /** The timeout in seconds for reading a request and for writing a response. */
     private static final String LONGEST_SECONDS = "5";
 
-    private static final int THREADS = 2;
     private static final List<String> METHODS = List.of("GET", "HEAD", "OPTIONS");
 
     private final HttpServer server;
-    private final ExecutorService threads = Executors.newFixedThreadPool(THREADS, task -> {
-        Thread thread = new Thread(task, "http");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ExchangeThreads threads = new ExchangeThreads();
 
     /** Writes the response to a request for the path. */
     @FunctionalInterface
@@ -87,6 +80,6 @@ public final class HttpEndpoint implements AutoCloseable {
     @Override
     public void close() {
         server.stop(0);
-        threads.shutdownNow();
+        threads.close();
     }
 }
