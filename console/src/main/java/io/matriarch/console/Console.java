@@ -117,10 +117,11 @@ final class Console implements HttpHandler, AutoCloseable {
 
     @Override
     public CompletableFuture<HttpAnswer> answer(HttpRequest request) {
-        HttpAnswer refusal = filter.refusal(request);
-        if (refusal != null) {
-            return done(refusal);
-        }
+        return filter.check(request)
+                .thenCompose(refusal -> refusal.map(Console::done).orElseGet(() -> route(request)));
+    }
+
+    private CompletableFuture<HttpAnswer> route(HttpRequest request) {
         lastRequestNanos = System.nanoTime();
         String path = request.path().startsWith(prefix) ? request.path().substring(prefix.length()) : "";
         if (!path.startsWith(Api.PREFIX)) {

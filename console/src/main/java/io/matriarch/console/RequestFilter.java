@@ -1,5 +1,7 @@
 package io.matriarch.console;
 
+import io.matriarch.admin.http.LocalUsers;
+import io.matriarch.server.http.BlockingWork;
 import io.matriarch.server.http.HttpAnswer;
 import io.matriarch.server.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
@@ -7,6 +9,8 @@ import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,21 +33,40 @@ final class RequestFilter {
 
     private final boolean isTls;
     private final byte @Nullable [] password;
+    private final @Nullable LocalUsers exempt;
 
     /**
      * Creates the filter.
      *
      * @param isTls whether the port uses TLS, so that the browser verifies the host name
      * @param password the required password, with any user name; null if none is required
+     * @param exempt the users who need no password on loopback; null for none
      */
-    RequestFilter(boolean isTls, @Nullable String password) {
+    RequestFilter(boolean isTls, @Nullable String password, @Nullable LocalUsers exempt) {
+        this.exempt = exempt;
         this.isTls = isTls;
         this.password = password == null ? null : password.getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Returns an error response if {@code request} is not allowed, otherwise null. */
-    @Nullable
-    HttpAnswer refusal(HttpRequest request) {
+    /** Completes with an error response if {@code request} is not allowed. */
+    CompletableFuture<Optional<HttpAnswer>> check(HttpRequest request) {
+        HttpAnswer refusal = refusal(request);
+        LocalUsers users = exempt;
+        // A web page has the identity of the browser's user. After DNS rebinding, it names its own host.
+        if (refusal == null
+                || users == null
+                || refusal.status() != 401
+                || !isLoopback(hostOf(String.valueOf(request.header("Host"))))) {
+            return CompletableFuture.completedFuture(Optional.ofNullable(refusal));
+        }
+        return CompletableFuture.supplyAsync(
+                () -> users.whyRefused(request.remote(), request.local()) == null
+                        ? Optional.empty()
+                        : Optional.of(refusal),
+                BlockingWork.THREADS);
+    }
+
+    private @Nullable HttpAnswer refusal(HttpRequest request) {
         String host = request.header("Host");
         if (host == null) {
             return HttpAnswer.text(400, "the request has no Host header\n");

@@ -41,7 +41,7 @@ public final class ServerConsole implements AdminPage {
                 List.of(new Address(here.host(), here.port())),
                 here.toString(),
                 prefix,
-                new RequestFilter(isTls, settings.password()),
+                new RequestFilter(isTls, settings.password(), null),
                 settings.mayWrite(),
                 server);
         return new Open() {

@@ -2,6 +2,7 @@ package io.matriarch.console;
 
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.Network;
+import io.matriarch.admin.http.LocalUsers;
 import io.matriarch.admin.report.SuggestedCommands;
 import io.matriarch.keys.internal.KeyStoreLoader;
 import io.matriarch.server.config.KeyStoreFile;
@@ -38,6 +39,7 @@ public final class StandaloneConsole implements AutoCloseable {
      * @param servers at least one server of the ensemble; the others are discovered
      * @param name the ensemble's display name
      * @param password the password that users need; null for none
+     * @param exempt the local users who need no password; null for none
      * @param keyStore a .pem, .p12 or .jks file for HTTPS; null for HTTP
      * @param mayWrite whether users may modify znodes
      */
@@ -47,6 +49,7 @@ public final class StandaloneConsole implements AutoCloseable {
             List<Address> servers,
             String name,
             @Nullable String password,
+            @Nullable LocalUsers exempt,
             @Nullable Path keyStore,
             @Nullable String keyStorePassword,
             boolean mayWrite) {
@@ -75,7 +78,7 @@ public final class StandaloneConsole implements AutoCloseable {
                 settings.servers(),
                 settings.name(),
                 "",
-                new RequestFilter(keyStore != null, settings.password()),
+                new RequestFilter(keyStore != null, settings.password(), settings.exempt()),
                 settings.mayWrite(),
                 null);
     }

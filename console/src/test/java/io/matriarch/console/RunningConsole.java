@@ -44,7 +44,7 @@ final class RunningConsole implements AutoCloseable {
                 Arrays.stream(servers.split(",")).map(Address::parse).toList(),
                 "test",
                 "",
-                new RequestFilter(false, password),
+                new RequestFilter(false, password, null),
                 mayWrite,
                 null);
         port = http.listen(new HttpPort("test port", "127.0.0.1", 0), console)

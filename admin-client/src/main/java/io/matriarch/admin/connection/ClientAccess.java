@@ -46,6 +46,13 @@ public record ClientAccess(ZKClientConfig settings, List<Credentials> credential
         return credentials.isEmpty() && settings.getJaasConfKey() == null;
     }
 
+    /** Returns whether the servers can tell this client from others: by a password, a SASL login or a certificate. */
+    public boolean hasIdentity() {
+        return login().authenticates()
+                || hasKeyStore()
+                || ClientConfigView.of(settings).configured("zookeeper.ssl.context.supplier.class") != null;
+    }
+
     /** Returns why no session can log in with these settings, with the fix; null if there is no known reason. */
     public @Nullable String loginObstacle() {
         return FipsMode.obstacle(settings, "add zookeeper.fips-mode=false to the file of --client-configuration");

@@ -203,7 +203,8 @@ public final class AdminClient {
                 + switch (reply.status()) {
                     case 401, 403 ->
                         "Use --auth with the superuser, or with an identity that the ACL of / names with all permissions. "
-                                + IDENTITIES + ". If no ACL restricts the data, you can instead run this command on the leader's"
+                                + IDENTITIES
+                                + ". If no ACL restricts the data, you can instead run this command on the leader's"
                                 + " host, with --admin http://localhost:8080.";
                     case 409 -> "The leader has changed, or another restore is in progress. Try again.";
                     case 429 ->

@@ -4,6 +4,7 @@ import io.matriarch.admin.connection.BufferLimit;
 import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.admin.connection.Credentials;
 import io.matriarch.admin.connection.Network;
+import io.matriarch.admin.http.LocalUsers;
 import io.matriarch.cli.contact.ClientOption;
 import io.matriarch.cli.contact.Context;
 import io.matriarch.cli.contact.ServersOption;
@@ -44,8 +45,9 @@ import picocli.CommandLine.Spec;
             "%nAccess:",
             "The password uses HTTP Basic authentication, with any user name. Anyone who can access the"
                     + " console can read everything that its own identity can read: its --auth credentials,"
-                    + " certificate and SASL login. If that identity comes from the default context or"
-                    + " MATRIARCH_CONTEXT, the console generates a password and prints it. Sign in switches to your"
+                    + " certificate and SASL login. With such an identity and no --password, the console generates a password and"
+                    + " prints it. On Linux, the console's own user and root need none at localhost, unless the identity comes from"
+                    + " the default context or MATRIARCH_CONTEXT. Sign in switches to your"
                     + " own digest credentials. The password is kept in the browser tab, and in the console process"
                     + " for one minute after its last use.",
             "%nWrites and the reads of a signed-in user never have the console's identity. If the servers"
@@ -120,8 +122,11 @@ public final class ConsoleCommand implements Callable<Integer> {
         Network network = servers.network(null);
         ClientAccess access = network.access();
         BufferLimit.applyToProcess(access.settings());
-        if (password == null && (!access.isAnonymous() || access.hasKeyStore())) {
-            password = guardIdentity();
+        ZKClientConfig userSettings = userSettings();
+        LocalUsers exempt = null;
+        if (password == null && (access.hasIdentity() || userSettings != null)) {
+            password = UUID.randomUUID().toString();
+            exempt = announce(password);
         }
         if (mayWrite && userConfiguration == null && access.isSecure()) {
             spec.commandLine()
@@ -132,10 +137,11 @@ public final class ConsoleCommand implements Callable<Integer> {
         String title = name == null ? servers.named().get(0).toString() : name;
         StandaloneConsole.Settings settings = new StandaloneConsole.Settings(
                 network,
-                userSettings(),
+                userSettings,
                 servers.named(),
                 title,
                 password,
+                exempt,
                 keyStore,
                 keyStore == null ? null : secret("--tls-password", keyPasswordSource),
                 mayWrite);
@@ -153,21 +159,19 @@ public final class ConsoleCommand implements Callable<Integer> {
         }
     }
 
-    /** Users read with the console's identity. Returns a new password unless the command line itself has chosen that identity. */
-    private @Nullable String guardIdentity() {
-        PrintWriter err = spec.commandLine().getErr();
+    /** Prints a generated password, and returns the users who do not need it. Nobody is exempt from an identity that they did not choose. */
+    private @Nullable LocalUsers announce(String password) {
         Context context = servers.connection().context();
-        String password = null;
-        if (context == null || spec.commandLine().getParseResult().hasMatchedOption("--context")) {
-            err.println(
-                    "WARNING: anyone who can connect reads znodes with the console's credentials; consider --password");
-        } else {
-            password = UUID.randomUUID().toString();
-            err.println("The console reads with the credentials of " + context
-                    + ". Log in with any name and the password " + password);
-        }
+        boolean isChosen =
+                context == null || spec.commandLine().getParseResult().hasMatchedOption("--context");
+        boolean isOwnerExempt = isChosen && LocalUsers.canIdentifyOverTcp();
+        PrintWriter err = spec.commandLine().getErr();
+        err.println(
+                "The console reads with " + (context == null ? "its own credentials" : "the credentials of " + context)
+                        + (isOwnerExempt ? ". Other users log in" : ". Log in") + " with any name and the password "
+                        + password);
         err.flush();
-        return password;
+        return isOwnerExempt ? LocalUsers.only(LocalUsers.owners()) : null;
     }
 
     private @Nullable ZKClientConfig userSettings() {

@@ -119,7 +119,15 @@ public final class DevCommand implements Callable<Integer> {
         String connectString =
                 ensemble.addresses().stream().map(Address::toString).collect(Collectors.joining(","));
         StandaloneConsole.Settings settings = new StandaloneConsole.Settings(
-                new Network(null, QUERY_TIMEOUT_MILLIS), null, ensemble.addresses(), "dev", null, null, null, true);
+                new Network(null, QUERY_TIMEOUT_MILLIS),
+                null,
+                ensemble.addresses(),
+                "dev",
+                null,
+                null,
+                null,
+                null,
+                true);
         try (StandaloneConsole console = new StandaloneConsole(settings, this::say)) {
             console.suggest(SuggestedCommands.BARE.withServers(connectString));
             printReady(

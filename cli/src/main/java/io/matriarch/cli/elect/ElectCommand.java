@@ -2,6 +2,7 @@ package io.matriarch.cli.elect;
 
 import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.admin.connection.TlsMismatchException;
+import io.matriarch.admin.http.LocalUsers;
 import io.matriarch.candidate.Candidacy;
 import io.matriarch.candidate.CandidacyBuilder;
 import io.matriarch.candidate.ElectionFollower;
@@ -203,6 +204,9 @@ public final class ElectCommand implements Callable<Integer> {
 
     @Mixin
     private AclOption acl = new AclOption();
+
+    /** The callers of {@code --http} who see the leader's znode. Set when the credentials are read, which may be possible only once. */
+    private LocalUsers readers = LocalUsers.only(Set.of());
 
     @Option(
             names = "--priority",
@@ -406,6 +410,7 @@ public final class ElectCommand implements Callable<Integer> {
     private ElectionSession.Builder prepare(@Nullable CommandLauncher launcher) {
         StopSignals.Policy policy = stop.policy();
         ClientAccess access = connection.client().access();
+        readers = LocalUsers.of(access, List.of());
         ElectionSession.Builder session = access.apply(ElectionSession.builder(connectString()))
                 .sessionTimeout(Duration.ofMillis(sessionTimeoutMillis))
                 .acl(acl.entries(connection.context()))
@@ -515,7 +520,8 @@ public final class ElectCommand implements Callable<Integer> {
                             .flatMap(Candidacy::leadership)
                             .filter(service::isServing),
                     reportedLease,
-                    first::get);
+                    first::get,
+                    readers);
             opened.push(endpoint::close);
             say("serving GET /leader on port " + endpoint.port());
         }

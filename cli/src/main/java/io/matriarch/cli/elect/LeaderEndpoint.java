@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import io.matriarch.admin.http.HttpEndpoint;
+import io.matriarch.admin.http.LocalUsers;
 import io.matriarch.candidate.Leadership;
 import io.matriarch.candidate.Member;
 import io.matriarch.cli.sidecar.LeasePromise;
@@ -28,6 +29,7 @@ final class LeaderEndpoint implements AutoCloseable {
     private final Supplier<Optional<Leadership>> own;
     private final LeasePromise promise;
     private final Supplier<KnownLeader> first;
+    private final LocalUsers readers;
     private final HttpEndpoint server;
 
     /** The last known leader, or null if there is none. {@code isKnown} is false until the servers have responded. */
@@ -41,6 +43,7 @@ final class LeaderEndpoint implements AutoCloseable {
      * @param own supplies this candidate's leadership; called for every request
      * @param promise records each lease that is reported
      * @param first supplies the last known leader
+     * @param readers the callers who may see that leader, whose znode is read with the credentials of this process
      * @throws IOException if the address cannot be bound
      */
     LeaderEndpoint(
@@ -48,12 +51,14 @@ final class LeaderEndpoint implements AutoCloseable {
             String election,
             Supplier<Optional<Leadership>> own,
             LeasePromise promise,
-            Supplier<KnownLeader> first)
+            Supplier<KnownLeader> first,
+            LocalUsers readers)
             throws IOException {
         this.election = election;
         this.own = own;
         this.promise = promise;
         this.first = first;
+        this.readers = readers;
         server = HttpEndpoint.start(address, PATH, this::tell);
     }
 
@@ -62,12 +67,15 @@ final class LeaderEndpoint implements AutoCloseable {
     }
 
     private void tell(HttpExchange exchange, boolean isBodyWanted) throws IOException {
+        // The lookup takes time, so it precedes the check of the lease.
+        boolean mayRead =
+                isBodyWanted && readers.whyRefused(exchange.getRemoteAddress(), exchange.getLocalAddress()) == null;
         Optional<Leadership> leadership = own.get();
         Duration remaining = leadership
                 .map(current -> promise.extend(current, ChronoUnit.FOREVER.getDuration()))
                 .orElse(Duration.ZERO);
         leadership = leadership.filter(current -> !remaining.isZero());
-        byte[] body = body(leadership.orElse(null), remaining);
+        byte[] body = body(leadership.orElse(null), remaining, mayRead ? first.get() : KnownLeader.NOTHING);
         exchange.getResponseHeaders().set("Content-Type", "application/json");
         exchange.getResponseHeaders().set("Cache-Control", "no-store");
         int status = leadership.isPresent() ? 200 : 503;
@@ -77,7 +85,8 @@ final class LeaderEndpoint implements AutoCloseable {
         }
     }
 
-    private byte[] body(@Nullable Leadership leadership, Duration remaining) throws JsonProcessingException {
+    private byte[] body(@Nullable Leadership leadership, Duration remaining, KnownLeader heard)
+            throws JsonProcessingException {
         ObjectNode node =
                 json.createObjectNode().put("leads", leadership != null).put("path", election);
         if (leadership != null) {
@@ -85,7 +94,6 @@ final class LeaderEndpoint implements AutoCloseable {
                     .put("fencingToken", Long.toString(leadership.fencingToken()))
                     .put("remainingMillis", remaining.toMillis());
         }
-        KnownLeader heard = first.get();
         node.put("leaderKnown", heard.isKnown());
         Member leader = heard.leader();
         if (leader == null) {

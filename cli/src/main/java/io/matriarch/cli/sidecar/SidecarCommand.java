@@ -1,6 +1,8 @@
 package io.matriarch.cli.sidecar;
 
+import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.admin.connection.TlsMismatchException;
+import io.matriarch.admin.http.LocalUsers;
 import io.matriarch.candidate.ElectionSession;
 import io.matriarch.candidate.internal.session.WarningLimiter;
 import io.matriarch.candidate.internal.znode.ProcessIdentity;
@@ -15,6 +17,8 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.UnixDomainSocketAddress;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
@@ -74,6 +78,14 @@ public final class SidecarCommand implements Callable<Integer> {
     private String listen = "127.0.0.1:2190";
 
     @Option(
+            names = "--allow-user",
+            paramLabel = "USER",
+            description =
+                    "Also serve this user, by name or numeric ID. Repeatable. With credentials, the sidecar serves only"
+                            + " its own user and root on a TCP port.")
+    private List<String> allowedUsers = new ArrayList<>();
+
+    @Option(
             names = "--session-timeout",
             paramLabel = "TIME",
             defaultValue = "10s",
@@ -124,15 +136,17 @@ public final class SidecarCommand implements Callable<Integer> {
             throw usageError("Invalid --name '" + name + "': " + e.getMessage() + ".");
         }
         SocketAddress address = address();
+        ClientAccess access = access();
+        LocalUsers users = users(address, access);
         // The session and each candidacy report some warnings both, and repeat them on every retry.
         WarningLimiter warnings = new WarningLimiter(new MessageOutput(this::say)::post, Runnable::run);
-        ElectionSession session = session(servers, warnings);
+        ElectionSession session = session(servers, access, warnings);
         SidecarServer server;
         Optional<MetricsEndpoint> exported = serveMetrics(session);
         ElectionMonitor monitor = new ElectionMonitor(session, exported.orElse(null), this::say, warnings::report);
         try {
             Duration silence = Duration.ofMillis(sessionTimeoutMillis / 2);
-            server = new SidecarServer(address, session, monitor, silence, maxConnections);
+            server = new SidecarServer(address, users, session, monitor, silence, maxConnections);
         } catch (IOException e) {
             exported.ifPresent(MetricsEndpoint::close);
             session.close();
@@ -148,6 +162,33 @@ public final class SidecarCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
+    private ClientAccess access() {
+        try {
+            return connection.client().access();
+        } catch (IllegalArgumentException e) {
+            throw usageError(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private LocalUsers users(SocketAddress address, ClientAccess access) {
+        LocalUsers users;
+        try {
+            users = LocalUsers.of(access, allowedUsers);
+        } catch (IllegalArgumentException e) {
+            throw usageError(String.valueOf(e.getMessage()));
+        }
+        boolean isTcp = address instanceof InetSocketAddress;
+        if (!isTcp && !allowedUsers.isEmpty()) {
+            throw usageError(
+                    "--allow-user needs a TCP port. To use " + listen + ", a user must be in the group of that file.");
+        } else if (isTcp && users.isRestricted() && !LocalUsers.canIdentifyOverTcp()) {
+            throw usageError(
+                    "This system cannot identify the callers of " + listen + ", so every local user could use the"
+                            + " sidecar's credentials. Give --listen the path of a Unix socket.");
+        }
+        return users;
+    }
+
     private Optional<MetricsEndpoint> serveMetrics(ElectionSession session) {
         try {
             return metrics.serve(session, this::say);
@@ -157,16 +198,13 @@ public final class SidecarCommand implements Callable<Integer> {
         }
     }
 
-    private ElectionSession session(String servers, WarningLimiter warnings) {
+    private ElectionSession session(String servers, ClientAccess access, WarningLimiter warnings) {
         if (sessionTimeoutMillis < MIN_TIMEOUT_MILLIS) {
             throw usageError("--session-timeout is too short: it must be 1s or more");
         }
         LeasePromise.disableLastWill();
         try {
-            return connection
-                    .client()
-                    .access()
-                    .apply(ElectionSession.builder(servers))
+            return access.apply(ElectionSession.builder(servers))
                     .sessionTimeout(Duration.ofMillis(sessionTimeoutMillis))
                     .acl(acl.entries(connection.context()))
                     .rejoinAfterDataLoss(mayRejoin)

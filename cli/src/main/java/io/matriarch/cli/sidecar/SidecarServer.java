@@ -1,5 +1,6 @@
 package io.matriarch.cli.sidecar;
 
+import io.matriarch.admin.http.LocalUsers;
 import io.matriarch.candidate.ElectionSession;
 import io.matriarch.cli.contact.SocketFile;
 import io.netty.bootstrap.ServerBootstrap;
@@ -29,30 +30,34 @@ final class SidecarServer implements AutoCloseable {
     private final EventLoopGroup loop =
             new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("sidecar", true), NioIoHandler.newFactory());
     private final ChannelGroup connections = new DefaultChannelGroup(loop.next());
+    private final CallerCheck callers;
     private final Channel listener;
 
     /**
      * Starts listening. A Unix socket is open to the owner and the group of its file.
      *
+     * @param users the users who may connect over TCP
      * @param silence the time after which a service without heartbeats leaves its election
      * @param maxConnections further requests are rejected
      * @throws IOException if the address cannot be bound
      */
     SidecarServer(
             SocketAddress address,
+            LocalUsers users,
             ElectionSession session,
             ElectionMonitor monitor,
             Duration silence,
             int maxConnections)
             throws IOException {
+        callers = new CallerCheck(users);
         ServerBootstrap bootstrap = new ServerBootstrap().group(loop).childHandler(new ChannelInitializer<Channel>() {
             @Override
             protected void initChannel(Channel channel) {
                 connections.add(channel);
-                channel.pipeline()
-                        .addLast(
-                                new HttpServerCodec(),
-                                new StreamHandler(session, monitor, silence, connections.size() > maxConnections));
+                StreamHandler handler =
+                        new StreamHandler(session, monitor, silence, connections.size() > maxConnections);
+                channel.pipeline().addLast(new HttpServerCodec(), handler);
+                callers.run(channel, handler::identified);
             }
         });
         try {
@@ -94,6 +99,7 @@ final class SidecarServer implements AutoCloseable {
         loop.submit(() -> connections.forEach(one -> one.pipeline().fireUserEventTriggered(StreamHandler.STOPPING)))
                 .awaitUninterruptibly();
         connections.newCloseFuture().awaitUninterruptibly();
+        callers.close();
         loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
     }
 }

@@ -43,6 +43,7 @@ final class StreamHandler extends SimpleChannelInboundHandler<HttpObject> {
     private final boolean isOverLimit;
     private final StringBuilder reading = new StringBuilder();
     private boolean hasRequest;
+    private @Nullable String refusal = "the caller is not identified yet";
     private @Nullable CandidateStream stream;
 
     StreamHandler(ElectionSession session, ElectionMonitor monitor, Duration silence, boolean isOverLimit) {
@@ -50,6 +51,11 @@ final class StreamHandler extends SimpleChannelInboundHandler<HttpObject> {
         this.session = session;
         this.monitor = monitor;
         this.silence = silence;
+    }
+
+    /** Records why the caller may not use the sidecar's credentials, or null if it may. */
+    void identified(@Nullable String refusal) {
+        this.refusal = refusal;
     }
 
     @Override
@@ -89,6 +95,11 @@ final class StreamHandler extends SimpleChannelInboundHandler<HttpObject> {
                     context,
                     HttpResponseStatus.FORBIDDEN,
                     "Web pages may not join: connect to localhost, without an Origin header.");
+        } else if (refusal != null) {
+            fail(
+                    context,
+                    HttpResponseStatus.FORBIDDEN,
+                    "Refused: " + refusal + ". Start the sidecar with --allow-user USER.");
         } else if (isOverLimit) {
             fail(
                     context,

@@ -1,9 +1,12 @@
 package io.matriarch.cli.witness;
 
 import io.matriarch.admin.connection.ClientAccess;
+import io.matriarch.admin.http.LocalUsers;
 import io.matriarch.cli.contact.ConnectionOptions;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Command;
@@ -25,7 +28,7 @@ import picocli.CommandLine.Spec;
                     + " When the candidate is killed, the kernel closes its connection to the socket, and the witness"
                     + " closes its session on the servers. A paused or partitioned candidate keeps its connection and"
                     + " its session. When the witness stops, it discards all last wills.%n",
-            "Exit status: 143 after SIGTERM, 2 if the socket cannot be opened."
+            "Exit status: 143 after SIGTERM, 2 for invalid arguments or if the socket cannot be opened."
         },
         optionListHeading = "%nOptions:%n",
         footerHeading = "%nExamples:%n",
@@ -34,7 +37,7 @@ import picocli.CommandLine.Spec;
             "      for all candidates on this host",
             "  matriarch witness --socket /shared/witness.sock",
             "      as a sidecar of a container with MATRIARCH_WITNESS=/shared/witness.sock",
-            "  matriarch witness --client-configuration client.properties",
+            "  matriarch witness --servers zk1:2281 --client-configuration client.properties",
             "      for servers that require TLS or authentication",
         })
 public final class WitnessCommand implements Callable<Integer> {
@@ -49,9 +52,17 @@ public final class WitnessCommand implements Callable<Integer> {
                     + " by default.")
     private Path path;
 
+    @Option(
+            names = "--allow-user",
+            paramLabel = "USER",
+            description =
+                    "Also serve this user, by name or numeric ID. Repeatable. With credentials, the witness serves only"
+                            + " its own user and root.")
+    private List<String> allowedUsers = new ArrayList<>();
+
     @Mixin
     private ConnectionOptions connection = new ConnectionOptions(
-            "Close all sessions on these servers. Default: the servers that each candidate names.");
+            "Close all sessions on these servers. Required with credentials. Default: the servers that each candidate names.");
 
     @Override
     public Integer call() throws InterruptedException {
@@ -60,13 +71,22 @@ public final class WitnessCommand implements Callable<Integer> {
         if (obstacle != null) {
             throw new ParameterException(spec.commandLine(), obstacle);
         }
-        try (WitnessService service = WitnessService.start(path, access, connection.addresses(), this::say)) {
+        try (WitnessService service = start(access)) {
             say("listening at " + path);
             Runtime.getRuntime().addShutdownHook(new Thread(() -> close(service)));
             new CountDownLatch(1).await();
             return ExitCode.OK;
         } catch (IOException | UnsupportedOperationException e) {
             throw new ParameterException(spec.commandLine(), "cannot listen at " + path + ": " + reason(e));
+        }
+    }
+
+    private WitnessService start(ClientAccess access) throws IOException {
+        try {
+            LocalUsers users = LocalUsers.of(access, allowedUsers);
+            return WitnessService.start(path, access, connection.addresses(), users, this::say);
+        } catch (IllegalArgumentException e) {
+            throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()));
         }
     }
 

@@ -2,6 +2,7 @@ package io.matriarch.cli.witness;
 
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.ClientAccess;
+import io.matriarch.admin.http.LocalUsers;
 import io.matriarch.candidate.LastWill;
 import io.matriarch.candidate.internal.will.SessionCloser;
 import io.matriarch.cli.contact.SocketFile;
@@ -24,6 +25,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import jdk.net.ExtendedSocketOptions;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +37,7 @@ final class WitnessService implements AutoCloseable {
 
     private final Path path;
     private final ServerSocketChannel socket;
+    private final LocalUsers users;
     private final Consumer<String> words;
     private final Semaphore places = new Semaphore(MOST_CONNECTIONS);
     private final ExecutorService threads = Executors.newCachedThreadPool(task -> {
@@ -45,7 +48,13 @@ final class WitnessService implements AutoCloseable {
     private final SessionCloser closer;
 
     private WitnessService(
-            Path path, ServerSocketChannel socket, ClientAccess access, List<Address> servers, Consumer<String> words) {
+            Path path,
+            ServerSocketChannel socket,
+            ClientAccess access,
+            List<Address> servers,
+            LocalUsers users,
+            Consumer<String> words) {
+        this.users = users;
         this.path = path;
         this.socket = socket;
         this.words = words;
@@ -57,21 +66,29 @@ final class WitnessService implements AutoCloseable {
                         .toList());
     }
 
-    /** Like {@link #start(Path, ClientAccess, List, Consumer)}, for servers that require neither TLS nor authentication. */
+    /** Like {@link #start(Path, ClientAccess, List, LocalUsers, Consumer)}, for servers that require neither TLS nor authentication. */
     static WitnessService start(Path path, Consumer<String> words) throws IOException {
-        return start(path, ClientAccess.plain(), List.of(), words);
+        return start(path, ClientAccess.plain(), List.of(), LocalUsers.EVERYONE, words);
     }
 
     /**
-     * Starts listening. Every local user may register a last will.
+     * Starts listening.
      *
      * @param access the TLS settings and credentials for the servers
      * @param servers the servers on which to close sessions; empty for those in each last will
+     * @param users the users who may register a last will
      * @param words receives log messages, one line each
      * @throws IOException if the socket cannot be created
+     * @throws IllegalArgumentException if there are credentials and no servers
      */
-    static WitnessService start(Path path, ClientAccess access, List<Address> servers, Consumer<String> words)
+    static WitnessService start(
+            Path path, ClientAccess access, List<Address> servers, LocalUsers users, Consumer<String> words)
             throws IOException {
+        if (access.hasIdentity() && servers.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "The witness would send its credentials to any server that a last will names."
+                            + " Add --servers HOST:PORT, or matriarch.servers to the context.");
+        }
         UnixDomainSocketAddress address = SocketFile.claim(path, "witness");
         ServerSocketChannel socket = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
         try {
@@ -82,7 +99,7 @@ final class WitnessService implements AutoCloseable {
             throw e;
         }
         SessionCloser.warmUp();
-        WitnessService service = new WitnessService(path, socket, access, servers, words);
+        WitnessService service = new WitnessService(path, socket, access, servers, users, words);
         service.threads.execute(service::accept);
         return service;
     }
@@ -121,6 +138,10 @@ final class WitnessService implements AutoCloseable {
 
     private void attend(SocketChannel client) throws IOException, InterruptedException {
         BufferedReader lines = new BufferedReader(Channels.newReader(client, StandardCharsets.US_ASCII));
+        String refusal = users.isRestricted()
+                ? users.whyRefused(
+                        client.getOption(ExtendedSocketOptions.SO_PEERCRED).user())
+                : null;
         @Nullable LastWill will = null;
         @Nullable Owner owner = null;
         for (String line = read(lines); line != null; line = read(lines)) {
@@ -129,6 +150,8 @@ final class WitnessService implements AutoCloseable {
             } else if (line.equals("void")) {
                 will = null;
                 answer(client, "void");
+            } else if (refusal != null) {
+                answer(client, refusal + ": start the witness with --allow-user USER");
             } else {
                 try {
                     will = closer.checked(LastWill.parse(line));

@@ -5,6 +5,7 @@ import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.matriarch.admin.http.LocalUsers;
 import io.matriarch.candidate.ElectionSession;
 import io.matriarch.candidate.HeldLock;
 import io.matriarch.cli.HttpGet;
@@ -19,6 +20,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.zookeeper.CreateMode;
@@ -28,6 +30,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -59,6 +63,10 @@ class SidecarServerTest {
         metrics = CommandLine.populateCommand(new MetricsOption(), "--metrics=127.0.0.1:0")
                 .serve(session, log::add)
                 .orElseThrow();
+        listen(LocalUsers.EVERYONE);
+    }
+
+    private void listen(LocalUsers users) throws IOException {
         ElectionMonitor monitor = new ElectionMonitor(
                 session,
                 metrics,
@@ -68,7 +76,12 @@ class SidecarServerTest {
                 },
                 log::add);
         server = new SidecarServer(
-                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), session, monitor, TIMEOUT.dividedBy(2), 3);
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                users,
+                session,
+                monitor,
+                TIMEOUT.dividedBy(2),
+                3);
     }
 
     @AfterEach
@@ -107,6 +120,22 @@ class SidecarServerTest {
     /** Completes with the clock at the time when another candidate leads. */
     private CompletableFuture<Long> successor() {
         return other.candidacy("/e").start().nextLeadership().thenApply(leadership -> clock());
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void onlyAnAllowedUserMayJoin() throws Exception {
+        server.close();
+        listen(LocalUsers.only(Set.of()));
+        for (String route : List.of("/election", "/lock")) {
+            StreamClient refused = get(route + "?path=/e");
+            assertThat(refused.status).contains("403");
+            assertThat(refused.await("failed").path("reason").asText()).contains("--allow-user");
+        }
+        server.close();
+        listen(LocalUsers.only(LocalUsers.owners()));
+        assertThat(post("/election?path=/e").await("leading").path("term").asInt(-1))
+                .isZero();
     }
 
     @Test

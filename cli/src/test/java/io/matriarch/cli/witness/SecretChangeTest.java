@@ -150,7 +150,7 @@ class SecretChangeTest {
         owners.put("/shell", owner("", all, "/shell"));
         owners.put("/service", owner(service("plain"), all, "/service"));
         Path login = Files.writeString(directory.resolve("login"), "witness:secret");
-        owners.put("/login", owner(service("login", "--auth", "digest:" + login), all, "/login"));
+        owners.put("/login", owner(service("login", "--servers", all, "--auth", "digest:" + login), all, "/login"));
         owners.values().forEach(owner -> awaitOutput(owner, "will left", "leading"));
         ChildProcess elect = ProcessCommand.java(Main.class)
                 .arguments("elect", "--servers", all, "--session-timeout", "10m", "--path", "/elect")

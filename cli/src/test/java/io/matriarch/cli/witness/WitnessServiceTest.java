@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.ClientAccess;
+import io.matriarch.admin.http.LocalUsers;
 import io.matriarch.candidate.ElectionSession;
 import io.matriarch.candidate.LastWill;
 import io.matriarch.cli.contact.ClientOption;
@@ -25,6 +26,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -111,7 +113,11 @@ class WitnessServiceTest {
     void configuredServers_replaceThoseOfTheWill() throws Exception {
         service.close();
         service = WitnessService.start(
-                path, ClientAccess.plain(), List.of(Address.parse(ensemble.connectString())), words::add);
+                path,
+                ClientAccess.plain(),
+                List.of(Address.parse(ensemble.connectString())),
+                LocalUsers.EVERYONE,
+                words::add);
         List<InetSocketAddress> unreachable =
                 List.of(InetSocketAddress.createUnresolved("127.0.0.1", FreePorts.next()));
         leave(new LastWill(owner.getSessionId(), owner.getSessionPasswd(), 30_000, unreachable, false).line(), "will")
@@ -165,6 +171,20 @@ class WitnessServiceTest {
         leave(will(), "will").close();
     }
 
+    @Test
+    void willOfAnotherUser_isRefused() throws Exception {
+        service.close();
+        service = WitnessService.start(path, ClientAccess.plain(), List.of(), LocalUsers.only(Set.of()), words::add);
+        try (SocketChannel left = SocketChannel.open(UnixDomainSocketAddress.of(path))) {
+            left.write(ByteBuffer.wrap(will().getBytes(StandardCharsets.US_ASCII)));
+            left.shutdownOutput();
+            // The witness executes a will before it closes the connection.
+            assertThat(new String(Channels.newInputStream(left).readAllBytes(), StandardCharsets.US_ASCII))
+                    .contains("--allow-user");
+        }
+        assertThat(owner.exists("/mine", false)).isNotNull();
+    }
+
     /** Servers may serve only clients that say who they are; then ZooKeeper's own client closes the session. */
     @Test
     void witnessThatAuthenticates_closesTheSession() throws Exception {
@@ -172,7 +192,11 @@ class WitnessServiceTest {
         Path secret = Files.writeString(directory.resolve("secret"), "ann:secret");
         ClientOption client = new ClientOption();
         new CommandLine(client).parseArgs("--auth", "digest:" + secret);
-        try (WitnessService authenticating = WitnessService.start(other, client.access(), List.of(), words::add)) {
+        LocalUsers users = LocalUsers.of(client.access(), List.of());
+        assertThatThrownBy(() -> WitnessService.start(other, client.access(), List.of(), users, words::add))
+                .hasMessageContaining("--servers");
+        List<Address> servers = List.of(Address.parse(ensemble.connectString()));
+        try (WitnessService authenticating = WitnessService.start(other, client.access(), servers, users, words::add)) {
             assertThat(authenticating).isNotNull();
             try (SocketChannel left = SocketChannel.open(UnixDomainSocketAddress.of(other))) {
                 left.write(ByteBuffer.wrap(will().getBytes(StandardCharsets.US_ASCII)));
