@@ -55,7 +55,7 @@ for directory in "$data" ${log:+"$log"}; do
 done
 for directory in "$data" ${log:+"$log"}; do
     rm -rf "$directory/myid" "$directory/version-2"
-    mkdir -p "$directory/version-2" || exit 1
+    mkdir -p "$directory" && (umask o= && mkdir "$directory/version-2") || exit 1
 done
 if [ -n "$sid" ]; then
     echo "Using myid of $sid"

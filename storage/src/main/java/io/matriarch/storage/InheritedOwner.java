@@ -9,6 +9,8 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,9 +43,9 @@ public final class InheritedOwner {
             Files.move(directory, directory.resolveSibling(prefix + number));
         }
         if (!Files.isDirectory(directory)) {
-            inherit(Files.createDirectory(directory));
+            inherit(Files.createDirectory(directory, DataPermissions.forDirectory(directory)));
         }
-        createFile(file, attributes);
+        createFile(file, attributes.length > 0 ? attributes : DataPermissions.forFile(file));
     }
 
     private static boolean isUnwritable(Path path) {
@@ -85,20 +87,18 @@ public final class InheritedOwner {
         @Override
         public void createDirectories(String directory) throws IOException {
             Path path = Path.of(directory).toAbsolutePath();
-            Path parent = path.getParent();
-            if (parent != null && Files.notExists(parent, NOFOLLOW_LINKS)) {
-                createDirectories(parent.toString());
+            Deque<Path> missing = new ArrayDeque<>();
+            for (Path at = path; at != null && Files.notExists(at, NOFOLLOW_LINKS); at = at.getParent()) {
+                missing.push(at);
             }
-            boolean isNew = Files.notExists(path, NOFOLLOW_LINKS);
             super.createDirectories(directory);
-            if (isNew) {
-                inherit(path);
-            }
+            missing.forEach(InheritedOwner::inherit);
         }
 
         @Override
         public WritableFile openForWriting(String path) throws IOException {
-            createFile(Path.of(path));
+            Path file = Path.of(path);
+            createFile(file, DataPermissions.forFile(file));
             return super.openForWriting(path);
         }
 

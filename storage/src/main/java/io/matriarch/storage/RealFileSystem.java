@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.GroupPrincipal;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
@@ -23,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A {@link FileSystem} backed by the operating system. On Windows, directories are not fsynced, so a power failure can undo a recent
- * creation, rename or deletion. Code that writes wraps it in a {@link TolerantFileSystem}.
+ * creation, rename or deletion. Code that writes wraps it in a {@link TolerantFileSystem}. New files and directories have
+ * {@link DataPermissions}.
  */
 public final class RealFileSystem implements FileSystem {
     private static final Set<PosixFilePermission> OF_GROUP =
@@ -46,10 +48,12 @@ public final class RealFileSystem implements FileSystem {
 
     @Override
     public void createDirectories(String directory) throws IOException {
-        createDirectories(platform.getPath(directory).toAbsolutePath());
+        Path path = platform.getPath(directory).toAbsolutePath();
+        // The parents hold no data, and a service may have to pass through those that root has created.
+        createDirectories(path, DataPermissions.forDirectory(path));
     }
 
-    private void createDirectories(Path directory) throws IOException {
+    private void createDirectories(Path directory, FileAttribute<?>... attributes) throws IOException {
         if (Files.isDirectory(directory)) {
             return;
         }
@@ -58,7 +62,7 @@ public final class RealFileSystem implements FileSystem {
             createDirectories(parent);
         }
         // Unlike createDirectory, this accepts a directory that another process has just created.
-        Files.createDirectories(directory);
+        Files.createDirectories(directory, attributes);
         try {
             if (parent != null) {
                 forceDirectory(parent);
@@ -113,7 +117,7 @@ public final class RealFileSystem implements FileSystem {
     @Override
     public WritableFile openForWriting(String path) throws IOException {
         return new OpenFile(
-                FileChannel.open(platform.getPath(path), StandardOpenOption.CREATE, StandardOpenOption.WRITE));
+                DataPermissions.open(platform.getPath(path), StandardOpenOption.CREATE, StandardOpenOption.WRITE));
     }
 
     @Override

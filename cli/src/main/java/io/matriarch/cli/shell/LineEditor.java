@@ -1,5 +1,6 @@
 package io.matriarch.cli.shell;
 
+import io.matriarch.storage.RealFileSystem;
 import java.io.Console;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -101,7 +102,10 @@ public final class LineEditor implements AutoCloseable {
                 ? Path.of(System.getProperty("user.home"), ".local", "state")
                 : Path.of(state);
         try {
-            return Files.createDirectories(directory.resolve("matriarch")).resolve("shell_history");
+            Path own = Files.createDirectories(directory.resolve("matriarch"));
+            // Commands such as set contain znode data.
+            new RealFileSystem().restrictToOwner(own.toString());
+            return own.resolve("shell_history");
         } catch (IOException e) {
             return null;
         }
