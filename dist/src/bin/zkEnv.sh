@@ -55,7 +55,17 @@ zoo_heap() {
     zoo_option -Xmx "$1" "$2"
     case $zoo_word in *[0-9]) zoo_word=${zoo_word}m ;; esac
 }
-zoo_heap "${ZK_SERVER_HEAP:-}" 1000
+# Deviation: the default heap shrinks to fit a memory limit, except with -Xms, which the JVM would reject if it were larger.
+fitting_heap_mb=
+if [ -r "$ZOOKEEPER_PREFIX/libexec/memory-limit.sh" ]; then
+    # shellcheck source=dist/src/libexec/memory-limit.sh
+    . "$ZOOKEEPER_PREFIX/libexec/memory-limit.sh"
+    case "${SERVER_JVMFLAGS:-} ${JVMFLAGS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}" in
+        *-Xms* | *-XX:InitialHeapSize=* | *-XX:MinHeapSize=*) ;;
+        *) find_fitting_heap ;;
+    esac
+fi
+zoo_heap "${ZK_SERVER_HEAP:-}" $((${fitting_heap_mb:-1000} < 1000 ? ${fitting_heap_mb:-1000} : 1000))
 SERVER_JVMFLAGS="$zoo_word ${SERVER_JVMFLAGS:-}"
 zoo_heap "${ZK_CLIENT_HEAP:-}" 256
 CLIENT_JVMFLAGS="$zoo_word ${CLIENT_JVMFLAGS:-}"

@@ -5,7 +5,8 @@
 # - start returns when clients can connect, or after 60 s, and stop when the process has exited. ZooKeeper's report success after 1 s.
 # - An unknown command, a failed stop and a failed deletion in zkCleanup.sh exit with an error.
 # - There is no JMX agent on a random port, and no heap dump when out of memory, unless you set them in SERVER_JVMFLAGS.
-# - A failed start prints the end of the log, and removes the PID file. A PID file that names another program is treated as stale.
+# - A failed start prints the end of the log, and removes the PID file. A PID file that names another process is treated as stale.
+# - The default heap shrinks to fit a memory limit. Other users have no access to a new log directory.
 # - Without a logback.xml, start logs to a rolling .log file, not to the .out file. JMXLOG4J has no effect.
 # - On Linux, a relative dataDir or ZOOPIDFILE refers to the running server's directory, unless the current one has dataDir/myid.
 # - stop exits with 1 if it may not signal the server, and with 2 if zoo.cfg is unreadable and ZOOPIDFILE is not set.
@@ -120,20 +121,38 @@ find_client_port() {
 }
 
 # --- the process -------------------------------------------------------------------------------------------------------
-# Checks that a pid belongs to a server, of any user. After a reboot, another program may have the pid from the pid file.
+# Checks that a pid belongs to this server. After a reboot, another program or another server may have the pid from the pid file.
 is_server() {
     case $1 in '' | 0 | *[!0-9]*) return 1 ;; esac
     if [ -r "/proc/$1/cmdline" ]; then
-        grep -qs 'QuorumPeerMain\|ZooKeeperServerMain\|matriarch' "/proc/$1/cmdline"
+        tr '\0\n' '  ' 2> /dev/null < "/proc/$1/cmdline" | runs_server && ! has_other_files "/proc/$1"
     else
-        kill -0 "$1" 2> /dev/null || ps -p "$1" > /dev/null 2>&1
+        ps -ww -o args= -p "$1" 2> /dev/null | runs_server
     fi
 }
+# Reads a command line, and succeeds for a server's JVM or for the launcher that is about to become one.
+runs_server() {
+    grep -qE -e ' org\.apache\.zookeeper\.server\.(quorum\.QuorumPeerMain|ZooKeeperServerMain) ' \
+        -e '( io\.matriarch\.cli\.Start|/matriarch(\.jar)?) server '
+}
+# has_other_files /proc/PID: succeeds if that server is known to have neither this pid file nor this dataDir.
+# shellcheck disable=SC3013
+has_other_files() {
+    their_pid_file=$(tr '\0' '\n' 2> /dev/null < "$1/environ" | sed -n 's/^MATRIARCH_STARTED=\(.*\)\.started$/\1/p')
+    their_data=$(zoo_value dataDir "$(config_of "$1")")
+    [ -z "$their_pid_file" ] || ! [ "$(as_seen_by "$1" "$their_pid_file")" -ef "$pid_file" ] || return 1
+    if [ -n "$their_data" ] && [ -d "$data" ]; then
+        ! [ "$(as_seen_by "$1" "$their_data")" -ef "$data" ]
+    else
+        [ -n "$their_pid_file" ]
+    fi
+}
+config_of() { as_seen_by "$1" "$(tr '\0' '\n' 2> /dev/null < "$1/cmdline" | tail -n 1)"; }
 read_pid() { tr -d '[:space:]' 2> /dev/null < "$1"; }
 is_running() { is_server "$(read_pid "$pid_file")"; }
 
 # Deviation: a relative dataDir or ZOOPIDFILE refers to the working directory of the server that runs with this zoo.cfg. Otherwise
-# "stop" would miss that server, and "restart" would start an empty one.
+# "stop" would miss that server, and "restart" would fail.
 enter_server_directory() {
     case $data in
         /*) case $pid_file in /*) return ;; esac ;;
@@ -145,8 +164,7 @@ enter_server_directory() {
     # shellcheck disable=SC2013,SC3013
     for process in $(grep -ls QuorumPeerMain /proc/[0-9]*/cmdline); do
         process=${process%/*}
-        config=$(tr '\0' '\n' 2> /dev/null < "$process/cmdline" | tail -n 1)
-        [ "$(as_seen_by "$process" "$config")" -ef "$ZOOCFG" ] || continue
+        [ "$(config_of "$process")" -ef "$ZOOCFG" ] || continue
         [ "$(read_pid "$(as_seen_by "$process" "$pid_file")")" = "${process##*/}" ] || continue
         if [ -n "$found" ]; then
             echo "$0: the servers in $found and $(readlink "$process/cwd") both use $ZOOCFG; run this in a server's directory" >&2
@@ -164,7 +182,11 @@ enter_server_directory() {
     cd "$found" || exit 1
 }
 # as_seen_by /proc/PID PATH
-as_seen_by() { case $2 in /*) printf %s "$1/root$2" ;; *) printf %s "$1/cwd/$2" ;; esac; }
+as_seen_by() {
+    # The directories of another user's process are hidden.
+    [ -d "$1/root/." ] || { printf %s "$2"; return; }
+    case $2 in /*) printf %s "$1/root$2" ;; *) printf %s "$1/cwd/$2" ;; esac
+}
 
 # --- the JVM -----------------------------------------------------------------------------------------------------------
 # add_property NAME VALUE [DEFAULT]: appends a system property to flags, unless it has no value.
@@ -205,6 +227,11 @@ await_start() {
     rm -f "$started"
 }
 
+# The logs contain session IDs, and the audit log contains ACLs.
+create_log_directory() {
+    [ -d "$ZOO_LOG_DIR" ] || { mkdir -p "$(dirname -- "$ZOO_LOG_DIR")" && (umask o= && mkdir -p "$ZOO_LOG_DIR"); }
+}
+
 start() {
     printf 'Starting zookeeper ... '
     if is_running; then
@@ -216,7 +243,7 @@ start() {
         [ ! -r "$ZOOCFG" ] || echo "$ZOOCFG has no dataDir" >&2
         exit 1
     fi
-    mkdir -p "$ZOO_LOG_DIR" "$(dirname -- "$pid_file")" || exit 1
+    create_log_directory && mkdir -p "$(dirname -- "$pid_file")" || exit 1
     rm -f "$started"
     MATRIARCH_STARTED=$started nohup "$ZOOBINDIR/matriarch" server "$ZOOCFG" > "$output" 2>&1 < /dev/null &
     # Do not use is_server yet: /proc/PID/cmdline is briefly empty during each exec.
@@ -331,7 +358,8 @@ case ${1:-} in
     start-foreground)
         set_flags CONSOLE
         # JVM options such as -Xloggc can refer to this directory. A read-only installation runs without it.
-        mkdir -p "$ZOO_LOG_DIR" ${ZOOPIDFILE:+"$(dirname -- "$ZOOPIDFILE")"} 2> /dev/null
+        create_log_directory 2> /dev/null
+        [ -z "${ZOOPIDFILE:-}" ] || mkdir -p "$(dirname -- "$ZOOPIDFILE")" 2> /dev/null
         [ -n "${ZOO_NOEXEC:-}" ] || exec "$ZOOBINDIR/matriarch" server "$ZOOCFG"
         "$ZOOBINDIR/matriarch" server "$ZOOCFG"
         ;;

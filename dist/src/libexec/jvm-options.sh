@@ -1,7 +1,7 @@
 # shellcheck shell=sh disable=SC2034,SC2154
 # The JVM options. docs/internals/launcher.md has their measured effects; add none without a measurement.
 #
-# launcher.sh defines the functions fail and without_user_options and these variables, disables globbing, and then sources this file:
+# launcher.sh defines the functions that this file calls and these variables, disables globbing, and then sources this file:
 #   libexec     the directory of this file
 #   java        the path of the java program, which may be a shim
 #   java_home   the JDK that it starts
@@ -183,8 +183,17 @@ set_generations() {
     [ -z "$serial" ] || generations="$generations -XX:+UseG1GC"
 }
 
+# The server derives its tree limit from the heap. The user's size stays, because a small tree never uses it.
+check_heap_size() {
+    find_fitting_heap
+    [ -n "$heap_mb" ] && [ -n "$memory_limit_mb" ] && [ $((heap_mb + 128)) -gt "$memory_limit_mb" ] || return 0
+    [ "$heap_mb" -le "$fitting_heap_mb" ] || say "WARN the heap of $heap_mb MB does not fit the memory limit of $memory_limit_mb MB," \
+        "so the kernel can kill the server before it rejects a write; set -Xmx${fitting_heap_mb}m, or raise the limit"
+}
+
 set_server_options() {
     set_generations
+    check_heap_size
     options="-XX:+ExitOnOutOfMemoryError $generations"
     # The server is alone in this JVM, so it may compare its memory accounting with the live heap.
     options="$options -Dmatriarch.ownsHeap=true"

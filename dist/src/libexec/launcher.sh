@@ -75,6 +75,8 @@ find_java() {
 
 configure_jvm() {
     set -f # do not expand * in JVM options
+    # shellcheck source=dist/src/libexec/memory-limit.sh
+    . "$libexec/memory-limit.sh"
     # shellcheck source=dist/src/libexec/jvm-options.sh
     . "$libexec/jvm-options.sh"
     # shellcheck source=dist/src/libexec/environment.sh
