@@ -199,9 +199,10 @@ set_server_options() {
     options="$options -Dmatriarch.ownsHeap=true"
     # ExitOnOutOfMemoryError alone exits with status 3, which supervisors take to mean an unusable data directory that a restart
     # cannot fix. This option follows JVMFLAGS, so that the user's own OnOutOfMemoryError command runs first.
+    # The JVM prints the command, so its comment makes the last line of the log name the cause.
     case " ${JVMFLAGS:-} " in
         *" -XX:-ExitOnOutOfMemoryError "* | *" -XX:+CrashOnOutOfMemoryError "*) ;;
-        *) on_oom="-XX:OnOutOfMemoryError=kill -9 %p" ;;
+        *) on_oom="-XX:OnOutOfMemoryError=kill -9 %p # the server ran out of memory: increase -Xmx" ;;
     esac
     # Compile the request path early and JDK startup code late. See
     # docs/internals/adr/0010-compilers-for-a-server-that-is-mostly-idle.md.

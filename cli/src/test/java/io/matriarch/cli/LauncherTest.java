@@ -238,7 +238,7 @@ class LauncherTest {
     /** Status 3, which ExitOnOutOfMemoryError alone would give, tells systemd not to restart the server. */
     @Test
     void aServerThatRunsOutOfMemoryIsKilledAfterTheUsersOwnCommand() throws IOException, InterruptedException {
-        String kill = "-XX:OnOutOfMemoryError=kill -9 %p";
+        String kill = "-XX:OnOutOfMemoryError=kill -9 %p # the server ran out of memory: increase -Xmx";
 
         assertThat(run(jdk, "-XX:OnOutOfMemoryError=/notify", "server", "zoo.cfg"))
                 .containsSubsequence("-XX:OnOutOfMemoryError=/notify", kill);

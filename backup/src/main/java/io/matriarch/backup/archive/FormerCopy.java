@@ -1,5 +1,6 @@
 package io.matriarch.backup.archive;
 
+import io.matriarch.keys.internal.FileLimit;
 import io.matriarch.storage.RealFileSystem;
 import io.matriarch.storage.StoredFile;
 import io.matriarch.storage.StoredHistory;
@@ -36,7 +37,7 @@ final class FormerCopy {
         // The server has named both directories in the instructions that it wrote.
         Path about = copy.resolve("about.txt");
         Matcher second = Pattern.compile("/" + Pattern.quote(name) + " and (.+)")
-                .matcher(Files.exists(about) ? new String(Files.readAllBytes(about), StandardCharsets.UTF_8) : "");
+                .matcher(Files.exists(about) ? new String(FileLimit.SETTINGS.read(about), StandardCharsets.UTF_8) : "");
         boolean isElsewhere =
                 StoredFile.logsIn(new RealFileSystem(), copy.toString()).isEmpty() && second.find();
         if (isElsewhere && !Files.isDirectory(Path.of(second.group(1)))) {

@@ -1,8 +1,8 @@
 package io.matriarch.dist.internal;
 
+import io.matriarch.keys.internal.FileLimit;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Properties;
 import org.apache.zookeeper.server.ServerConfig;
@@ -38,8 +38,8 @@ public final class StandaloneArguments {
 
     private static boolean listsMembers(Path file) {
         Properties settings = new Properties();
-        try (InputStream in = Files.newInputStream(file)) {
-            settings.load(in);
+        try {
+            settings.load(new ByteArrayInputStream(FileLimit.SETTINGS.read(file)));
         } catch (IOException | IllegalArgumentException e) {
             // The server reports the problem when it reads the file.
             return false;

@@ -21,9 +21,9 @@ public class ZooKeeperServerMain {
             ServerProcess.main(
                     new String[] {StandaloneArguments.configFile(arguments).toString()});
         } catch (IllegalArgumentException | ConfigException | IOException e) {
+            System.err.println("Usage: ZooKeeperServerMain configfile | port datadir [ticktime] [maxcnxns]");
             System.err.println("Cannot start: " + e
                     + (e.getCause() == null ? "" : ": " + e.getCause().getMessage()));
-            System.err.println("Usage: ZooKeeperServerMain configfile | port datadir [ticktime] [maxcnxns]");
             ServiceUtils.requestSystemExit(ExitCode.INVALID_INVOCATION.getValue());
         }
     }
