@@ -1,10 +1,10 @@
 package io.matriarch.cli.provision.directory;
 
+import io.matriarch.keys.internal.FileLimit;
 import io.matriarch.keys.internal.KeyStoreLoader;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.math.BigInteger;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
@@ -116,7 +116,7 @@ record CertifiedKey(PrivateKey key, X509Certificate certificate) {
     }
 
     static CertifiedKey read(Path file) throws IOException {
-        byte[] content = Files.readAllBytes(file);
+        byte[] content = FileLimit.KEY_STORE.read(file);
         try {
             return parse(content);
         } catch (GeneralSecurityException | IOException e) {

@@ -2,6 +2,7 @@ package io.matriarch.cli.provision.directory;
 
 import io.matriarch.cli.provision.directory.Inventory.Server;
 import io.matriarch.keys.internal.CertificateChains;
+import io.matriarch.keys.internal.FileLimit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -226,7 +227,7 @@ public final class CompanyCertificates {
     }
 
     private @Nullable String faultOf(Needed needed) throws GeneralSecurityException, IOException {
-        CertifiedKey key = CertifiedKey.parse(Files.readAllBytes(needed.file));
+        CertifiedKey key = CertifiedKey.parse(FileLimit.KEY_STORE.read(needed.file));
         X509Certificate certificate = key.certificate();
         List<String> usages = certificate.getExtendedKeyUsage();
         boolean[] keyUsage = certificate.getKeyUsage();

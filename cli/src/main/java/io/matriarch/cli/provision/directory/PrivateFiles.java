@@ -1,5 +1,6 @@
 package io.matriarch.cli.provision.directory;
 
+import io.matriarch.keys.internal.FileLimit;
 import io.matriarch.storage.RealFileSystem;
 import io.matriarch.storage.TextFileDecoder;
 import java.io.IOException;
@@ -32,7 +33,7 @@ public final class PrivateFiles {
 
     public static void write(Path file, String text) throws IOException {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        if (Files.exists(file) && Arrays.equals(Files.readAllBytes(file), bytes)) {
+        if (Files.exists(file) && Arrays.equals(FileLimit.SETTINGS.read(file), bytes)) {
             return;
         }
         Path directory = Objects.requireNonNull(file.getParent());
@@ -63,7 +64,7 @@ public final class PrivateFiles {
     }
 
     public static String read(Path file) throws IOException {
-        return TextFileDecoder.decode(Files.readAllBytes(file), StandardCharsets.UTF_8);
+        return TextFileDecoder.decode(FileLimit.SETTINGS.read(file), StandardCharsets.UTF_8);
     }
 
     /** Returns null if there is no such file. */
