@@ -13,7 +13,11 @@ import java.util.TreeSet;
  * The voters that have joined a history, each with the identity of its first data directory (ZAB-21). A replaced disk does not change the
  * record. Two records that name different directories for one voter therefore prove that their histories went separate ways.
  *
- * @param directories the first directory of each voter; {@link #UNKNOWN} if that voter reported none
+ * <p>An admission ends when its server leaves the voters. The record then counts a departure, so that a later admission under the same ID
+ * does not conflict with the record of a server that missed both changes.
+ *
+ * @param directories the first directory of each voter; {@link #UNKNOWN} if that voter reported none. It also holds the departures, under
+ *     negative keys, because earlier releases pass such entries on
  * @param voters the voters under the last established leader
  * @param isComplete false if voters may have joined without being recorded. Every voter then counts as admitted
  */
@@ -52,9 +56,12 @@ public record Admissions(SortedMap<ServerId, Long> directories, SortedSet<Server
         return !voters.isEmpty() && !voters.contains(voter);
     }
 
-    /** Whether the records name different first directories for a voter. */
+    /** Whether the records name different first directories for one admission. */
     public boolean conflictsWith(Admissions other) {
         for (Map.Entry<ServerId, Long> entry : directories.entrySet()) {
+            if (isCounter(entry.getKey()) || departures(entry.getKey()) != other.departures(entry.getKey())) {
+                continue;
+            }
             long here = entry.getValue();
             long theirs = other.directories.getOrDefault(entry.getKey(), UNKNOWN);
             if (here != UNKNOWN && theirs != UNKNOWN && here != theirs) {
@@ -76,6 +83,32 @@ public record Admissions(SortedMap<ServerId, Long> directories, SortedSet<Server
         return new Admissions(all, voters, isComplete);
     }
 
+    /** Adds what {@code other} knows, except for the admissions that have ended here. Every voter of this record stays admitted. */
+    public Admissions including(Admissions other) {
+        SortedMap<ServerId, Long> all = new TreeMap<>(directories);
+        other.directories.forEach((key, value) -> {
+            if (!isCounter(key)) {
+                if (other.departures(key) >= departures(key)) {
+                    all.putIfAbsent(key, value);
+                }
+            } else if (value > directories.getOrDefault(key, -1L)) {
+                all.put(key, value);
+                ServerId server = counterOf(key);
+                if (directories.containsKey(server)) {
+                    all.put(server, other.directories.getOrDefault(server, UNKNOWN));
+                }
+            }
+        });
+        return new Admissions(all, voters, isComplete);
+    }
+
+    /** Drops the admissions of the servers that are neither recorded voters nor {@code joining}. Earlier releases never ended one. */
+    public Admissions withoutFormerVoters(Collection<ServerId> joining) {
+        SortedMap<ServerId, Long> all = new TreeMap<>(directories);
+        all.keySet().removeIf(key -> !isCounter(key) && predates(key) && !joining.contains(key));
+        return new Admissions(all, voters, isComplete);
+    }
+
     /** Completes an incomplete record by admitting all {@code current} voters, any of which may have joined. */
     public Admissions completed(Collection<ServerId> current) {
         SortedMap<ServerId, Long> all = new TreeMap<>(directories);
@@ -87,8 +120,29 @@ public record Admissions(SortedMap<ServerId, Long> directories, SortedSet<Server
         return new Admissions(directories, voters, false);
     }
 
+    /** Records the {@code current} voters, and ends the admissions of those that have left. */
     public Admissions withVoters(SortedSet<ServerId> current) {
-        return new Admissions(directories, current, isComplete);
+        SortedMap<ServerId, Long> all = new TreeMap<>(directories);
+        for (ServerId voter : voters) {
+            if (!current.contains(voter) && all.remove(voter) != null) {
+                all.put(counterOf(voter), departures(voter));
+            }
+        }
+        return new Admissions(all, current, isComplete);
+    }
+
+    /** The number of ended admissions. The first is stored as {@link #UNKNOWN}, in which an earlier release sees no conflict. */
+    private long departures(ServerId server) {
+        return directories.getOrDefault(counterOf(server), -1L) + 1;
+    }
+
+    /** Maps a server to the key of its departures, and that key back to the server. */
+    private static ServerId counterOf(ServerId server) {
+        return new ServerId(server.value() ^ Long.MIN_VALUE);
+    }
+
+    private static boolean isCounter(ServerId key) {
+        return key.value() < 0;
     }
 
     static Admissions decode(JuteReader in) {

@@ -43,11 +43,9 @@ public record Provenance(EnsembleId ensemble, EnsembleId parent, Zxid sharedUpTo
                 && !last.isAfter(sharedUpTo);
     }
 
-    /** The result of taking the history of {@code leader}. Within one ensemble, no admitted voter is forgotten. */
+    /** The result of taking the history of {@code leader}. Within one ensemble, no admission is forgotten before it ends. */
     public Provenance following(Provenance leader) {
-        return ensemble.conflictsWith(leader.ensemble)
-                ? leader
-                : leader.with(leader.admissions.including(admissions.directories()));
+        return ensemble.conflictsWith(leader.ensemble) ? leader : leader.with(leader.admissions.including(admissions));
     }
 
     public Provenance with(Admissions other) {

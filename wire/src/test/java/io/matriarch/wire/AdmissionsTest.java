@@ -53,6 +53,27 @@ class AdmissionsTest {
     }
 
     @Test
+    void anAdmissionEndsWithTheMembership_andOnlyRecordsOfTheSameAdmissionConflict() {
+        Admissions before = FIRST.admit(TWO, 100).withVoters(servers(2));
+        for (long directory = 101; directory < 104; directory++) {
+            Admissions listedAgain = before.withVoters(servers(1)).withVoters(servers(2));
+            Admissions after = listedAgain.admit(TWO, directory);
+
+            assertThat(listedAgain.including(before).isNew(TWO, 9)).isTrue();
+            assertThat(listedAgain.isNew(ONE, 9)).isFalse();
+            assertThat(after.isNew(TWO, 9)).isFalse();
+            assertThat(after.conflictsWith(before) || before.conflictsWith(after))
+                    .isFalse();
+            assertThat(after.conflictsWith(listedAgain.admit(TWO, 9))).isTrue();
+            assertThat(before.including(after))
+                    .isEqualTo(after.including(before))
+                    .isEqualTo(after);
+            assertThat(before.including(listedAgain).isNew(TWO, 9)).isFalse();
+            before = after;
+        }
+    }
+
+    @Test
     void completionAdmitsEveryVoterOfAnIncompleteRecord() {
         assertThat(FIRST.incomplete().completed(servers(2))).isEqualTo(FIRST.admit(TWO, Admissions.UNKNOWN));
         assertThat(FIRST.completed(servers(2))).isEqualTo(FIRST);

@@ -421,18 +421,4 @@ class EmptyVoterClausesTest {
 
         assertThat(dialed(added)).containsExactly(1L);
     }
-
-    /** A server that joins and is then added by reconfig sends no notification as a member until it has lost its disk. */
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void aFounderRemembersThatAVoterJoinedBeforeItWasListed(boolean hasJoined) {
-        PeerFixture three = founder(3).claims(4, PeerState.LOOKING, 4, Zxid.ZERO, empty(7, 0));
-        if (hasJoined) {
-            three.learner(4).ofOursThatIsEmpty().synchronizes(0, 0, Zxid.ZERO);
-        }
-        Configuration grown = PeerFixture.configuration(4, 4).withVersion(NEWER.value());
-        three.disk().configurations(grown, grown);
-
-        assertThat(sentTo(three.crashAndRestart(), 4).isRecipientNew()).isEqualTo(!hasJoined);
-    }
 }

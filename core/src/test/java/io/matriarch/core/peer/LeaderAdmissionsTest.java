@@ -157,14 +157,14 @@ class LeaderAdmissionsTest {
 
     @Test
     void theVotersAreRecordedOnlyOnceAQuorumHasTheHistory() {
-        PeerFixture three = leader(ensembleOf(2, 1, 2, 3));
+        PeerFixture three = leader(ensembleOf(2, 1, 2));
         ScriptedLearner two = three.learner(2)
                 .identifiedBy(ID, directoryOf(2))
                 .followerInfo(1)
                 .ackEpoch(1, LAST);
-        assertThat(writesOf(three)).doesNotContain("StoreAdmissions");
+        assertThat(three.disk().record().provenance()).isEqualTo(ensembleOf(2, 1, 2, 3));
 
-        assertThat(changesOf(two.ackNewLeader())).containsExactly(ALL);
+        assertThat(changesOf(two.ackNewLeader())).containsExactly(ensembleOf(2, 1, 2, 3), ALL);
         assertThat(three.disk().record().provenance()).isEqualTo(ALL);
     }
 
@@ -179,7 +179,7 @@ class LeaderAdmissionsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void anUnlistedServerIsAdmittedUnlessItObserves(boolean observes) {
+    void anUnlistedServerIsNotAdmitted(boolean observes) {
         PeerFixture three = leader(ALL);
         joins(three, 2);
         ScriptedLearner four = empty(three, 4, directoryOf(4));
@@ -188,7 +188,7 @@ class LeaderAdmissionsTest {
                         .synchronizes(0, 0, Zxid.ZERO)
                         .got())
                 .contains("UPTODATE");
-        assertThat(three.disk().record().provenance()).isEqualTo(observes ? ALL : ensembleOf(3, 1, 2, 3, 4));
+        assertThat(three.disk().record().provenance()).isEqualTo(ALL);
     }
 
     @ParameterizedTest
@@ -263,7 +263,17 @@ class LeaderAdmissionsTest {
         PeerFixture one = PeerFixture.reconfigurable(1, 1, diskOf(1, ALL).configurations(only, only));
 
         assertThat(one.afterMillis(1).disk().mark()).isEqualTo(StandaloneMark.NONE);
-        assertThat(one.disk().record().provenance()).isEqualTo(ensembleOf(1, 1, 2, 3));
+        assertThat(one.disk().record().provenance())
+                .isEqualTo(ALL.with(
+                        ALL.admissions().withVoters(ensembleOf(1).admissions().voters())));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 5})
+    void theAdmissionsThatAnEarlierReleaseKeptForFormerVotersEnd(int voters) {
+        PeerFixture three = new PeerFixture(3, voters, diskOf(3, ensembleOf(3, 1, 2, 3, 4, 5)));
+
+        assertThat(Claims.lastOf(three).provenance()).isEqualTo(ALL);
     }
 
     @Test

@@ -103,11 +103,16 @@ public final class AdmissionRules {
         if (theirs == null || theirs.conflictsWith(own)) {
             return own.with(known);
         }
-        return own.with(known.including(theirs.admissions().directories()));
+        return own.with(known.including(theirs.admissions()));
     }
 
     /** The record with the committed voters of an established leader, a quorum of which has every write. */
     static Provenance recordVoters(Provenance own, SortedSet<ServerId> voters) {
         return own.with(own.admissions().withVoters(voters));
+    }
+
+    /** The record without the servers that its last leader did not count as voters, unless they are {@code joining}. */
+    static Provenance withoutFormerVoters(Provenance own, Collection<ServerId> joining) {
+        return own.with(own.admissions().withoutFormerVoters(joining));
     }
 }

@@ -318,7 +318,10 @@ public final class HistoryGuard {
     /** Admits a follower. */
     public void admit(ServerId voter, long directory) {
         Holding theirs = holdingOf(voter);
-        stored.store(AdmissionRules.admit(provenance(), voter, directory, theirs == null ? null : theirs.provenance()));
+        Provenance next =
+                AdmissionRules.admit(provenance(), voter, directory, theirs == null ? null : theirs.provenance());
+        stored.store(
+                AdmissionRules.withoutFormerVoters(next, membership.active().voters()));
     }
 
     private @Nullable Holding holdingOf(ServerId peer) {
@@ -326,10 +329,12 @@ public final class HistoryGuard {
         return claim == null ? null : claim.holding();
     }
 
-    /** Records the voters of an established leader. */
+    /** Records the voters of an established leader, and ends the admissions of all other servers. */
     public void recordVoters(SortedSet<ServerId> voters) {
         if (state != HistoryState.ALONE) {
-            stored.store(AdmissionRules.recordVoters(provenance(), voters));
+            Provenance next = AdmissionRules.recordVoters(provenance(), voters);
+            stored.store(
+                    AdmissionRules.withoutFormerVoters(next, membership.active().voters()));
         }
     }
 

@@ -12,6 +12,7 @@ import io.matriarch.core.zab.log.History;
 import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.Provenance;
 import io.matriarch.wire.Zxid;
+import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -72,6 +73,10 @@ final class StoredIdentity {
     HistoryState open(Configurations configurations, boolean isDeclaredNew) {
         Membership membership = configurations.membership();
         Zxid last = history.lastLogged();
+        // A server that only the configuration file lists has yet to join, whatever an earlier release has recorded.
+        boolean isAgreed = configurations.mayChange() && membership.lastSeen().version() > 0;
+        provenance = AdmissionRules.withoutFormerVoters(
+                provenance, isAgreed ? membership.active().voters() : Set.of());
         if (isOnlyMember(membership)) {
             boolean isReconfigured =
                     configurations.mayChange() && membership.committed().version() > 0;

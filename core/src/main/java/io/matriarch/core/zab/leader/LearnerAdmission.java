@@ -25,6 +25,9 @@ final class LearnerAdmission {
     /** The voters that this leader has last recorded. */
     private Set<ServerId> voters = Set.of();
 
+    /** The same, including the voters of a pending configuration. */
+    private Set<ServerId> activeVoters = Set.of();
+
     LearnerAdmission(ZabContext zab, LearnerLinks links) {
         this.zab = zab;
         this.guard = zab.guard();
@@ -105,20 +108,25 @@ final class LearnerAdmission {
     void epochBegins() {
         Map<ServerId, Long> followers = new TreeMap<>();
         for (LearnerLink link : links.all()) {
-            if (link.state() instanceof LearnerState.AwaitingHistory && canVote(link)) {
+            if (link.state() instanceof LearnerState.AwaitingHistory
+                    && zab.verifier().isVoter(link.sid)) {
                 followers.put(link.sid, applicant(link).admittedDirectory());
             }
         }
         guard.lead(followers);
     }
 
-    /** Admits a learner before its synchronization begins. The admission is durable before the next proposal is. */
+    /** Admits a voter before its synchronization begins. The admission is durable before the next proposal is. */
     void admit(LearnerLink link) {
-        if (canVote(link)) {
-            guard.admit(link.sid, applicant(link).admittedDirectory());
-        }
+        admitIfVoter(link);
         link.sendChanges(provenance());
         announce();
+    }
+
+    private void admitIfVoter(LearnerLink link) {
+        if (zab.verifier().isVoter(link.sid)) {
+            guard.admit(link.sid, applicant(link).admittedDirectory());
+        }
     }
 
     /** Called when a learner is up to date. It may be the last missing voter. */
@@ -146,12 +154,18 @@ final class LearnerAdmission {
         return voter.equals(zab.self()) || (follower != null && follower.link.has(Capabilities.IDENTIFIES));
     }
 
-    /** Records the committed voters of the established leader. Called after each step. */
+    /** Records the committed voters, and admits the followers that a reconfiguration makes voters. Called after each step. */
     void advance() {
         SortedSet<ServerId> current = zab.membership().ofCommitted().voters();
-        if (!current.equals(voters)) {
+        if (!current.equals(voters) || !zab.verifier().voters().equals(activeVoters)) {
             voters = current;
+            activeVoters = zab.verifier().voters();
             guard.recordVoters(current);
+            for (LearnerLink link : links.all()) {
+                if (!link.isObserver && !(link.state() instanceof LearnerState.Greeting)) {
+                    admitIfVoter(link);
+                }
+            }
             announce();
         }
     }

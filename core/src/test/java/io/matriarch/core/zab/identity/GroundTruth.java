@@ -139,7 +139,42 @@ final class GroundTruth {
                 && !learner.hasEmptyDisk()
                 && !learner.isZooKeeper()
                 && !leader.hasStaleRecord) {
-            leader.knownDisks |= learner.knownDisks;
+            learn(leader, learner.knownDisks, learner.departures);
+            forgetFormerVoters(leader);
+        }
+    }
+
+    /** Adds what another server knows. A disk does not count if its server is known to have left the voters since. */
+    private static void learn(ModelServer server, int knownDisks, int departures) {
+        for (int shift = 0; shift < Integer.SIZE - 4; shift += 4) {
+            int mask = 15 << shift;
+            boolean isNews = (departures & mask) > (server.departures & mask);
+            if (isNews) {
+                server.departures = (server.departures & ~mask) | (departures & mask);
+            }
+            if ((departures & mask) == (server.departures & mask)) {
+                server.knownDisks |= knownDisks & mask;
+            }
+        }
+    }
+
+    /** An established leader has every write on a quorum of its voters, so the disks of other servers no longer matter. */
+    static void established(ModelServer leader) {
+        if (leader.hasStaleRecord) {
+            return;
+        }
+        for (int i : ServerSets.members(leader.servedVoters & ~leader.voters)) {
+            leader.departures += leader.knownDisksOf(i) == 0 ? 0 : 1 << (4 * i);
+        }
+        leader.servedVoters = leader.voters;
+        forgetFormerVoters(leader);
+    }
+
+    private static void forgetFormerVoters(ModelServer leader) {
+        for (int i = 0; leader.servedVoters != 0 && 4 * i < Integer.SIZE; i++) {
+            if (!ServerSets.has(leader.voters | leader.servedVoters, i)) {
+                leader.knownDisks &= ~(15 << (4 * i));
+            }
         }
     }
 
@@ -147,7 +182,13 @@ final class GroundTruth {
     static void informed(ModelServer server, ModelServer source) {
         if (!server.hasStaleRecord) {
             boolean continues = !server.hasEmptyDisk() && server.history == source.history;
-            server.knownDisks = source.knownDisks | (continues ? server.knownDisks : 0);
+            int knownDisks = server.knownDisks;
+            int departures = server.departures;
+            server.knownDisks = source.knownDisks;
+            server.departures = source.departures;
+            if (continues) {
+                learn(server, knownDisks, departures);
+            }
             server.servedVoters = source.servedVoters;
         }
     }

@@ -24,7 +24,7 @@ enum Limit {
     NEW_VOTER_TAKES_NO_COPY,
     /** Servers return to the configuration files with their old disks, and form a quorum that misses one of the smaller ensemble. */
     QUORUMS_DO_NOT_MEET,
-    /** A server returns empty under its old server ID, and waits for a voter as though it had lost its disk as a member. */
+    /** A server returns empty under its old server ID, and waits because a voter that missed its removal knows its old disk. */
     RETURNING_VOTER_WAITS,
     /** A server returns with its old disk and stays out, because the ensemble has shrunk to one server twice since it left. */
     RETURNING_VOTER_MISSED_TWO_IDS

@@ -120,6 +120,9 @@ final class MembershipSteps {
         leader.configVersion++;
         if (leader.isQuorum(receivers) && GroundTruth.isWithinFaultModel(next)) {
             zab.recordVoters(next, leader);
+            for (int i : ServerSets.members(state.serving & voters & ~before.voters)) {
+                zab.admit(leader, next.edit(i));
+            }
             zab.write(next, receivers, false);
             out.add(next, () -> text(receivers) + " commit the voters " + text(voters));
         }

@@ -54,6 +54,9 @@ final class ModelServer {
     /** Ground truth: the disks that a leader has admitted, as far as that news has reached this server. Four bits for each server. */
     int knownDisks;
 
+    /** How often each server is known to have left the voters, in four bits for each. */
+    int departures;
+
     /** Ground truth: this server's lost disks that a connected voter knew of, since the last restart. */
     int heardDisks;
 
@@ -112,6 +115,7 @@ final class ModelServer {
         acceptedEpoch = source.acceptedEpoch;
         currentEpoch = source.currentEpoch;
         knownDisks = source.knownDisks;
+        departures = source.departures;
         heardDisks = 0;
         takeLog(source);
     }
@@ -163,6 +167,10 @@ final class ModelServer {
 
     int knownDisksOf(int server) {
         return (knownDisks >> (4 * server)) & 15;
+    }
+
+    int departuresOf(int server) {
+        return (departures >> (4 * server)) & 15;
     }
 
     HistoryEnd end() {
@@ -295,6 +303,7 @@ final class ModelServer {
         state = StartRules.state(files, StartRules.isUnshared(files), id(), directory, false);
         if (hasEmptyDisk()) {
             knownDisks = 0;
+            departures = 0;
             servedVoters = 0;
         }
     }

@@ -133,7 +133,11 @@ final class ModelZab {
     }
 
     void admit(ModelServer leader, ModelServer learner) {
-        leader.store(rules.admit(leader.provenance, learner.id(), directoryOf(learner), learner.announced()));
+        if (!ServerSets.has(leader.voters, learner.index)) {
+            return;
+        }
+        Provenance next = rules.admit(leader.provenance, learner.id(), directoryOf(learner), learner.announced());
+        leader.store(AdmissionRules.withoutFormerVoters(next, votersOf(leader)));
         GroundTruth.admitted(leader, learner);
         GroundTruth.reported(leader, learner);
     }
@@ -264,8 +268,9 @@ final class ModelZab {
     }
 
     void recordVoters(ModelState state, ModelServer leader) {
-        leader.store(rules.recordVoters(leader.provenance, votersOf(leader)));
-        leader.servedVoters = leader.hasStaleRecord ? leader.servedVoters : leader.voters;
+        Provenance next = rules.recordVoters(leader.provenance, votersOf(leader));
+        leader.store(AdmissionRules.withoutFormerVoters(next, votersOf(leader)));
+        GroundTruth.established(leader);
         state.lastVoters = leader.voters;
     }
 

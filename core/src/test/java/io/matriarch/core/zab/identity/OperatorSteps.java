@@ -125,6 +125,7 @@ final class OperatorSteps {
         state.branch(server);
         state.commit(server);
         server.knownDisks = 0;
+        server.departures = 0;
         server.servedVoters = 0;
         server.isProvisional = false;
     }

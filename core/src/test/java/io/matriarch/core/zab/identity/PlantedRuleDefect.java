@@ -3,7 +3,6 @@ package io.matriarch.core.zab.identity;
 import static io.matriarch.core.zab.identity.Bounds.Step.ALONE;
 import static io.matriarch.core.zab.identity.Bounds.Step.CRASH;
 import static io.matriarch.core.zab.identity.Bounds.Step.GROW;
-import static io.matriarch.core.zab.identity.Bounds.Step.RECONFIG;
 import static io.matriarch.core.zab.identity.Bounds.Step.RECOVER;
 import static io.matriarch.core.zab.identity.Bounds.Step.RESIZE;
 import static io.matriarch.core.zab.identity.Bounds.Step.ROLL;
@@ -405,26 +404,13 @@ enum PlantedRuleDefect implements ModelRules {
 
     // --- shrinking and growing ---
 
-    /** The obvious cure for {@link Limit#RETURNING_VOTER_WAITS}. The voter may have joined again, and lost that disk too. */
-    RETURNING_VOTER_COUNTS_AS_ADDED(
-            Property.LEADER_HAS_WRITES, Bounds.of(3, Start.USED, 1, 1).with(RECONFIG, GROW, WIPE)) {
+    ADMISSION_NEVER_ENDS(
+            Property.MAJORITY_ELECTS, Bounds.of(3, Start.USED, 1, 0).with(RESIZE, RESIZE)) {
         @Override
-        public Verdict verdict(Situation s) {
-            SortedMap<ServerId, PeerClaim> peers = new TreeMap<>(s.peers());
-            peers.replaceAll((peer, c) -> {
-                boolean callsUsNew =
-                        c.callsUsNew() || c.holding().provenance().admissions().predates(s.self());
-                return new PeerClaim(
-                        c.holding(),
-                        c.candidate(),
-                        c.vote(),
-                        c.isSettled(),
-                        c.isCurrent(),
-                        callsUsNew,
-                        c.needsUs(),
-                        c.givesCopies());
-            });
-            return Verdict.of(new Situation(s.state(), s.own(), s.isServing(), false, s.membership(), peers));
+        public Provenance recordVoters(Provenance own, SortedSet<ServerId> voters) {
+            SortedSet<ServerId> all = new TreeSet<>(own.admissions().voters());
+            all.addAll(voters);
+            return AdmissionRules.recordVoters(own, all);
         }
     },
     ENSEMBLE_OF_ONE_FORGETS_ITS_PEERS(

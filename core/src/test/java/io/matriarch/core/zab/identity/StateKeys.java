@@ -2,6 +2,7 @@ package io.matriarch.core.zab.identity;
 
 import io.matriarch.wire.Admissions;
 import io.matriarch.wire.Provenance;
+import io.matriarch.wire.ServerId;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -63,7 +64,11 @@ final class StateKeys {
         long directory = admissions.directories().getOrDefault(ServerSets.id(other), -1L) + 1;
         int isRecorded = admissions.voters().contains(ServerSets.id(other)) ? 2 : 0;
         int hasServed = ServerSets.has(server.servedVoters, other) ? 4 : 0;
-        return 128 * directory
+        long counter = admissions
+                        .directories()
+                        .getOrDefault(new ServerId(ServerSets.id(other).value() ^ Long.MIN_VALUE), -1L)
+                + 1;
+        return 128 * (256 * directory + 16 * counter + server.departuresOf(other))
                 + 8L * server.knownDisksOf(other)
                 + hasServed
                 + isRecorded
