@@ -8,6 +8,7 @@ import io.matriarch.core.request.acl.AccessControl;
 import io.matriarch.core.request.connection.RefusalLog.Cause;
 import io.matriarch.core.request.keeper.KeeperHandshakes;
 import io.matriarch.core.session.SessionPasswords;
+import io.matriarch.core.session.SessionSecrets;
 import io.matriarch.core.tree.LeaseWait;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.MalformedException;
@@ -31,6 +32,7 @@ public final class Handshakes {
     private final ClientSessions sessions;
     private final BlockedSessions blocked;
     private final ClientServiceConfig config;
+    private final SessionSecrets secrets;
     private final Database database;
     private final OrphanedWrites orphans;
     private final ClientOutput output;
@@ -51,6 +53,7 @@ public final class Handshakes {
             ClientSessions sessions,
             BlockedSessions blocked,
             ClientServiceConfig config,
+            SessionSecrets secrets,
             Database database,
             OrphanedWrites orphans,
             ClientOutput output) {
@@ -59,6 +62,7 @@ public final class Handshakes {
         this.sessions = sessions;
         this.blocked = blocked;
         this.config = config;
+        this.secrets = secrets;
         this.database = database;
         this.orphans = orphans;
         this.output = output;
@@ -114,7 +118,7 @@ public final class Handshakes {
 
     /** Deviation: ZooKeeper closes the session's current connection before it checks the password (CLIENT-23). */
     private void verify(Now now, ClientConnection link, long sessionId, @Nullable Bytes password) {
-        SessionPasswords.Match match = config.passwords().verify(sessionId, password);
+        SessionPasswords.Match match = secrets.passwords().verify(sessionId, password);
         if (match == SessionPasswords.Match.VALID) {
             link.bind(sessionId);
             deferred.resumed(now);
@@ -280,7 +284,7 @@ public final class Handshakes {
     }
 
     private void accept(Now now, ClientConnection link) {
-        output.send(link, link.establish(now, config.passwords()));
+        output.send(link, link.establish(now, secrets.passwords()));
         connections.closeOf(link.sessionId(), link, "connection");
         connections.established(link);
         sessions.recordActivity(now, link.sessionId(), link.timeoutMillis());

@@ -35,6 +35,7 @@ import io.matriarch.core.request.flow.RequestThrottle;
 import io.matriarch.core.request.flow.SendWindow;
 import io.matriarch.core.request.keeper.KeeperService;
 import io.matriarch.core.session.SessionRules;
+import io.matriarch.core.session.SessionSecrets;
 import io.matriarch.core.watch.WatchTable;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
@@ -75,6 +76,7 @@ public final class ClientService {
     private final ClientOutput output;
     private final AccessControl access;
     private final KeeperService keeper;
+    private final SessionSecrets secrets;
     private final ClientServiceMetrics metrics;
 
     /** Creates a service that is not serving yet. */
@@ -100,8 +102,9 @@ public final class ClientService {
         connections = new ClientConnections(watches, orphans, admission, window, overload, out);
         blocked = new BlockedSessions(sessions, connections);
         Revocations revocations = new Revocations(access, database, connections, out);
+        secrets = new SessionSecrets(config.passwords(), out);
         Handshakes handshakes =
-                new Handshakes(serving, connections, sessions, blocked, config, database, orphans, output);
+                new Handshakes(serving, connections, sessions, blocked, config, secrets, database, orphans, output);
         ClientAuthenticator authenticator =
                 new ClientAuthenticator(config.authentication(), connections, revocations, out, output);
         ConnectionTimeouts timeouts = new ConnectionTimeouts(config, serving, connections, sessions, overload, out);
@@ -326,6 +329,11 @@ public final class ClientService {
     /** Returns the state of ClickHouse Keeper's extensions. */
     public KeeperService keeper() {
         return keeper;
+    }
+
+    /** Returns the secrets for session passwords. */
+    public SessionSecrets secrets() {
+        return secrets;
     }
 
     /** Returns the metrics of this service. */

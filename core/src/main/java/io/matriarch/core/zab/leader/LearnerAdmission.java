@@ -18,6 +18,7 @@ final class LearnerAdmission {
     private final ZabContext zab;
     private final HistoryGuard guard;
     private final LearnerLinks links;
+    private final SecretDistribution secret;
 
     /** Whether this leader's history had no ID until a learner reported one. */
     private boolean hasAdoptedId;
@@ -32,6 +33,7 @@ final class LearnerAdmission {
         this.zab = zab;
         this.guard = zab.guard();
         this.links = links;
+        this.secret = new SecretDistribution(zab, links);
     }
 
     Provenance provenance() {
@@ -99,6 +101,7 @@ final class LearnerAdmission {
 
     /** Called when the epoch is fixed. */
     void epochChosen() {
+        secret.epochChosen();
         if (AdmissionRules.foundsEnsemble(zab.epochs().current(), zab.history().isBlank())) {
             guard.createId();
         }
@@ -118,6 +121,7 @@ final class LearnerAdmission {
 
     /** Admits a voter before its synchronization begins. The admission is durable before the next proposal is. */
     void admit(LearnerLink link) {
+        secret.admit(link);
         admitIfVoter(link);
         link.sendChanges(provenance());
         announce();
@@ -139,6 +143,7 @@ final class LearnerAdmission {
 
     /** Called when the leader is established, and whenever a learner is up to date. */
     void established() {
+        secret.established();
         Set<ServerId> all = zab.verifier().voters();
         if (AdmissionRules.createsId(
                 provenance().ensemble(),

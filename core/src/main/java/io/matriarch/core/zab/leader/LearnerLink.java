@@ -16,6 +16,7 @@ import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.Provenance;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
+import io.matriarch.wire.quorum.EnsembleSecret;
 import io.matriarch.wire.quorum.LeaderInfo;
 import io.matriarch.wire.quorum.LearnerInfo;
 import io.matriarch.wire.quorum.PacketType;
@@ -55,6 +56,10 @@ final class LearnerLink {
     Long directory;
 
     private @Nullable Provenance sentProvenance;
+    /** The session secret that the learner has reported, and the one that it was last sent (ZAB-22). */
+    EnsembleSecret reportedSecret = EnsembleSecret.NONE;
+
+    EnsembleSecret sentSecret = EnsembleSecret.NONE;
 
     /** The learner's acceptedEpoch when it connected. */
     long acceptedEpoch;

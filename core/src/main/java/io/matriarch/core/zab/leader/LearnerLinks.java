@@ -17,6 +17,7 @@ import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.quorum.AckEpoch;
+import io.matriarch.wire.quorum.EnsembleSecret;
 import io.matriarch.wire.quorum.PacketType;
 import io.matriarch.wire.quorum.QuorumPacket;
 import io.matriarch.wire.quorum.TreeLimit;
@@ -378,6 +379,8 @@ final class LearnerLinks {
         LearnerState state = link.state();
         if (state == LearnerState.Greeting.CONNECTED) {
             server.greeted(link, packet);
+        } else if (packet.type() == PacketType.SESSIONSECRET && link.has(Capabilities.SHARES_SECRET)) {
+            link.reportedSecret = EnsembleSecret.decode(packet.data());
         } else if (packet.type() == PacketType.TREELIMIT && link.has(Capabilities.LIMITS_TREE)) {
             TreeLimit limit = TreeLimit.decode(packet.data());
             if (limit.sid().equals(link.sid)) {

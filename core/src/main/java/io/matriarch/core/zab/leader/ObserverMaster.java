@@ -42,6 +42,7 @@ public final class ObserverMaster implements LinkOwner, LearnerLinks.Handler {
     private final Forwarding forwarding;
     private final LearnerLinks links;
     private final LearnerAdmission admission;
+    private final SecretDistribution secret;
     private final LeaderSynchronization synchronization;
     private final SessionRoutes routes;
     private final ReplicationLag lag;
@@ -58,6 +59,7 @@ public final class ObserverMaster implements LinkOwner, LearnerLinks.Handler {
         this.links = new LearnerLinks(
                 zab.membership(), zab.limits(), zab.clock(), zab.packets(), zab.history(), zab.out(), this);
         this.admission = new LearnerAdmission(zab, links);
+        this.secret = new SecretDistribution(zab, links);
         this.synchronization = new LeaderSynchronization(zab, links);
         this.lag = new ReplicationLag(zab, links);
         this.treeLimits = new MemberTreeLimits(zab, links);
@@ -135,6 +137,7 @@ public final class ObserverMaster implements LinkOwner, LearnerLinks.Handler {
 
     @Override
     public void promised(LearnerLink link, LearnerState.AwaitingHistory learner, int reportedEpoch) {
+        secret.send(link);
         beginIfReached(link, learner);
     }
 
@@ -314,6 +317,7 @@ public final class ObserverMaster implements LinkOwner, LearnerLinks.Handler {
 
     @Override
     public void ping() {
+        secret.announce();
         lag.check();
         links.ping(zab.history().lastLogged());
     }
