@@ -96,7 +96,6 @@ final class Leading implements Role {
         zab.out().emit(new Effect.StopListening());
         leader.leave(reason);
         zab.clientService().suspend(zab.now(), reason);
-        leader.earlyExitUntilNanos().ifPresent(until -> zab.clientService().allowHeldReads(zab.now(), until));
     }
 
     @Override

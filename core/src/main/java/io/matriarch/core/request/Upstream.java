@@ -13,6 +13,11 @@ public interface Upstream {
     /** Requests a sync. {@code ClientService.synced} is called in request order, after every transaction that it must reflect. */
     void sync(long sessionId, int cxid, Bytes body);
 
+    /** Whether a read must wait for a sync, because this server is the leader and may have been replaced (ZAB-R41). */
+    default boolean mustConfirmReads() {
+        return false;
+    }
+
     /** Asks the leader whether the session may resume on this server. The outcome is {@code ClientService.revalidated}. */
     void revalidate(long sessionId, int timeoutMillis);
 

@@ -566,10 +566,9 @@ class HeartbeatClausesTest {
         assertThat(leader.status().role()).isEqualTo(PeerState.LOOKING);
     }
 
-    /** A ZooKeeper leader answers reads for syncLimit after the last packets of a quorum. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aLeaderThatStepsDownForMissingHeartbeatsAnswersReadsUntilSyncLimit(boolean isOneDisconnected) {
+    void aLeaderThatStepsDownForMissingHeartbeatsAnswersNoRead(boolean isOneDisconnected) {
         leader.with(new HeartbeatConfig(100, 100));
         List<ScriptedLearner> followers = led();
         ScriptedClient client = client(followers);
@@ -583,26 +582,7 @@ class HeartbeatClausesTest {
 
         leader.afterMillis(150);
         assertThat(leader.status().role()).isEqualTo(PeerState.LOOKING);
-        assertThat(client.answers()).containsExactly("1 0");
-
-        leader.afterMillis(PeerFixture.SYNC_LIMIT * PeerFixture.TICK - 251);
-        client.asks(2, read);
-        leader.afterMillis(1);
-        client.asks(3, read);
-        assertThat(client.answers()).containsExactly("1 0", "2 0");
-    }
-
-    @Test
-    void aFormerLeaderAnswersNoSyncAndNoReadAfterIt() {
-        leader.with(new HeartbeatConfig(100, 100));
-        ScriptedClient client = client(led());
-        Request read = new Request.Exists("/", false);
-        leader.afterMillis(100);
-        client.asks(1, read).asks(2, new Request.Sync("/")).asks(3, read);
-
-        leader.afterMillis(150);
-
-        assertThat(client.answers()).containsExactly("1 0");
+        assertThat(client.asks(2, read).answers()).isEmpty();
     }
 
     /** A disk that serves several servers stalls them all; that is no reason to elect another leader. */
@@ -631,11 +611,12 @@ class HeartbeatClausesTest {
         followers.forEach(ScriptedLearner::echoesLast);
         ScriptedClient client = client(followers);
         int lease = PeerFixture.TICK * PeerFixture.SYNC_LIMIT * 3 / 4;
-        leader.afterMillis(lease - PeerFixture.TICK);
-        client.asks(1, new Request.Exists("/", false));
-        assertThat(client.answers()).containsExactly("1 0");
+        Request write = new Request.SetData("/", Bytes.EMPTY, -1);
+        leader.afterMillis(lease - PeerFixture.TICK).forget();
+        client.asks(1, write);
+        assertThat(leader.logged()).hasSize(1);
         leader.afterMillis(PeerFixture.TICK);
-        client.asks(2, new Request.Exists("/", false));
-        assertThat(client.answers()).containsExactly("1 0");
+        client.asks(2, write);
+        assertThat(leader.logged()).hasSize(1);
     }
 }

@@ -8,6 +8,7 @@ import io.matriarch.core.peer.ScriptedClient;
 import io.matriarch.core.peer.ScriptedLeader;
 import io.matriarch.core.peer.ScriptedLearner;
 import io.matriarch.core.port.Event;
+import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.client.Request;
 import io.matriarch.wire.election.PeerState;
@@ -88,12 +89,13 @@ class SlowLinkClausesTest {
     }
 
     @Test
-    void r33_reportsKeepTheLeaderAndItsReads() {
+    void r33_reportsKeepTheLeaderAndItsWrites() {
         List<ScriptedLearner> followers = led();
         ScriptedClient client = leader.client().connects(4000);
         followers.forEach(each -> each.ack(Zxid.of(1, 1)));
         keepsAlive(followers.get(0), RECEIVING);
-        client.asks(1, new Request.Exists("/", false));
+        client.asks(1, new Request.SetData("/", Bytes.EMPTY, -1));
+        followers.get(0).ack(Zxid.of(1, 2));
         assertThat(leader.status().role()).isEqualTo(PeerState.LEADING);
         assertThat(client.answers()).containsExactly("1 0");
     }
@@ -108,14 +110,8 @@ class SlowLinkClausesTest {
         followers.get(0).sends(PacketType.KEEPALIVE, RECEIVING, null);
         leader.afterMillis(25);
         client.asks(1, new Request.Exists("/", false));
-        assertThat(client.answers()).isEmpty();
-
-        for (int i = 0; i < 6; i++) {
-            followers.get(0).sends(PacketType.KEEPALIVE, RECEIVING, null);
-            leader.afterMillis(25);
-        }
         assertThat(leader.status().role()).isEqualTo(PeerState.LEADING);
-        assertThat(client.answers()).containsExactly("1 0");
+        assertThat(client.answers()).isEmpty();
     }
 
     @Test

@@ -3,7 +3,7 @@ package io.matriarch.sim.check;
 /** The invariants that the simulator checks, with their rules in the specification. */
 public enum Invariant {
     ONE_LEADER_PER_EPOCH("ZAB-18.1, ZAB-18.2; ELECTION-8.13"),
-    ONE_LEADER_ANSWERS("ZAB-R29, ZAB-R33: a silent leader stops replying before another can lead"),
+    ONE_LEADER_ANSWERS("ZAB-R29, ZAB-R41: a leader stops answering reads before another can lead"),
     PREFIX_CONSISTENCY("ZAB-18.3, ZAB-18.5 to ZAB-18.8: all servers deliver the same transactions in the same order"),
     ONE_MEANING_PER_ZXID("ZAB-18.4, ZAB-18.19: a zxid identifies exactly one proposed transaction"),
     DURABILITY("ZAB-18.10: an acknowledged write is on the disks of a quorum"),

@@ -12,14 +12,16 @@ import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.Znode;
-import io.matriarch.core.zab.leader.LeaderHeartbeats;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Admissions;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.JuteReader;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
+import io.matriarch.wire.client.ClientRequest;
 import io.matriarch.wire.client.ConnectResponse;
+import io.matriarch.wire.client.ErrorCode;
+import io.matriarch.wire.client.OpType;
 import io.matriarch.wire.election.CopyMessage;
 import io.matriarch.wire.election.Notification;
 import io.matriarch.wire.election.PeerState;
@@ -75,7 +77,8 @@ public final class ServerChecks {
     private boolean mayHaveAnswered;
 
     private boolean isLeading;
-    private boolean isClientSpeaking;
+    /** The read that has arrived in the current step; null if there is none. */
+    private Event.@Nullable ClientFrame arrivedRead;
     /** The time since which this server leads without a chance of being established, or {@code Long.MIN_VALUE}. */
     private long hopelessSinceNanos = Long.MIN_VALUE;
 
@@ -301,15 +304,14 @@ public final class ServerChecks {
 
     /** Called before each step. */
     public void beforeStep(Event event, long localNanos) {
-        isClientSpeaking = event instanceof Event.ClientFrame;
+        arrivedRead = event instanceof Event.ClientFrame frame && isRead(frame.frame()) ? frame : null;
+        staleLeaders.steps(sid, localNanos);
         approach.aboutTo(event);
         if (event instanceof Event.NotificationReceived heard) {
             votes.heard((int) heard.from().value(), heard.notification());
             attempt.heard((int) heard.from().value(), heard.notification());
         } else if (event instanceof Event.PacketReceived received) {
             packetReceived(received, localNanos);
-        } else if (event instanceof Event.PacketArriving) {
-            staleLeaders.sawSlowPacket(sid, localNanos);
         } else if (event instanceof Event.Stored stored) {
             wire.stored(stored.ticket());
         } else if (event instanceof Event.LinkDown down) {
@@ -321,13 +323,24 @@ public final class ServerChecks {
         }
     }
 
+    private static boolean isRead(Bytes frame) {
+        return frame.length() >= 2 * Integer.BYTES
+                && OpType.of(ClientRequest.decode(frame).opcode()).kind() == OpType.Kind.READ;
+    }
+
+    private boolean answersArrivedRead(Effect.SendReply send) {
+        return arrivedRead != null
+                && send.link().equals(arrivedRead.link())
+                && send.reply().xid()
+                        == ClientRequest.decode(arrivedRead.frame()).xid()
+                && (send.reply().err() == ErrorCode.OK || send.reply().err() == ErrorCode.NO_NODE);
+    }
+
     private void packetReceived(Event.PacketReceived received, long localNanos) {
         QuorumPacket packet = received.packet();
         wire.received(received.link(), packet);
         if (packet.type() == PacketType.FOLLOWERINFO) {
             votes.joined((int) LearnerInfo.decode(packet.data()).sid().value());
-        } else if (packet.type() == PacketType.KEEPALIVE && packet.zxid() == LeaderHeartbeats.RECEIVING) {
-            staleLeaders.sawSlowPacket(sid, localNanos);
         }
         if (isServing && packet.type() == PacketType.UPTODATE) {
             // An epoch rollover, without an election.
@@ -371,7 +384,7 @@ public final class ServerChecks {
             expiry.connected(send.link(), response.sessionId());
             local.welcomed(
                     send.link(), response.sessionId(), response.timeoutMillis(), response.readOnly(), localNanos);
-        } else if (effect instanceof Effect.SendReply && isClientSpeaking && isLeading) {
+        } else if (effect instanceof Effect.SendReply send && answersArrivedRead(send)) {
             staleLeaders.answered(sid, localNanos);
         } else if (effect instanceof Effect.SendNotification send) {
             votes.sent(send.to(), send.notification());
@@ -419,6 +432,7 @@ public final class ServerChecks {
             digests.lostDispute();
         } else if (event instanceof TraceEvent.ReadOnlyChanged) {
             readOnly.ended();
+            staleLeaders.ended(sid);
         } else if (event instanceof TraceEvent.PhaseEntered entered) {
             if (!entered.phase().equals("discovery")) {
                 wire.historyFinal();
@@ -434,7 +448,6 @@ public final class ServerChecks {
             if (changed.from() == PeerState.LEADING) {
                 wire.roleEnded(isServing);
                 votes.leadershipEnded();
-                staleLeaders.ended(sid);
             } else if (changed.from() == PeerState.FOLLOWING && !isOfSilence(changed.reason())) {
                 leftLeader();
             }
@@ -487,6 +500,7 @@ public final class ServerChecks {
             isServing = true;
             verified = 0;
             isLeading = role == PeerState.LEADING;
+            staleLeaders.ended(sid);
             if (isLeading) {
                 expiry.leads(localNanos);
                 staleLeaders.leads(sid, servedEpoch);

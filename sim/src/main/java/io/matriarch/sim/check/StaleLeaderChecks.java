@@ -11,9 +11,8 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Checks that a leader whose followers timed out stops replying before another leader is established. A follower that left for another
- * reason, such as a broken connection or a crash, made no promise to wait, so the check is then skipped. It is also skipped for a moment
- * after a slow packet (ZAB-R33), because the leader cannot know that a partition has held that packet back.
+ * Checks that a leader answers no read once another leader is established, also after it has stepped down (ZAB-R41). A follower that
+ * crashes or loses its connection cannot keep its promise to wait, which excuses reads for three quarters of the maximum heartbeat timeout.
  */
 final class StaleLeaderChecks {
     private final Map<Integer, Tenure> tenures = new TreeMap<>();
@@ -26,7 +25,9 @@ final class StaleLeaderChecks {
 
     private static final class Tenure {
         private final List<Long> epochs = new ArrayList<>();
+        /** Whether a follower has left since the leader's last step. */
         private boolean isAbandoned;
+
         private OptionalLong excusedUntilNanos = OptionalLong.empty();
 
         private long epoch() {
@@ -39,6 +40,7 @@ final class StaleLeaderChecks {
         tenures.computeIfAbsent(sid, leader -> new Tenure()).epochs.add(epoch);
     }
 
+    /** Records that {@code sid} has restarted, has begun to serve in a new role, or has entered read-only mode. */
     void ended(int sid) {
         tenures.remove(sid);
     }
@@ -50,29 +52,26 @@ final class StaleLeaderChecks {
                 .forEach(tenure -> tenure.isAbandoned = true);
     }
 
-    /** Records that a server has read a part of a packet, or a learner's report of one. */
-    void sawSlowPacket(int sid, long localNanos) {
+    /** Called before each step of a server. */
+    void steps(int sid, long localNanos) {
         Tenure own = tenures.get(sid);
-        if (own != null) {
-            int millis = heartbeat.minMillis() - heartbeat.minMillis() / 4;
+        if (own != null && own.isAbandoned) {
+            int millis = heartbeat.maxMillis() - heartbeat.maxMillis() / 4;
             own.excusedUntilNanos = OptionalLong.of(localNanos + TimeUnit.MILLISECONDS.toNanos(millis));
+            own.isAbandoned = false;
         }
     }
 
-    /** Checks a reply that a leader sends from its local tree. */
+    /** Checks a server that answers a read in the step in which it arrives. */
     void answered(int sid, long localNanos) {
         Tenure own = tenures.get(sid);
-        if (!heartbeat.isEnabled()
-                || own == null
-                || own.isAbandoned
-                || localNanos - own.excusedUntilNanos.orElse(localNanos) < 0) {
+        if (!heartbeat.isEnabled() || own == null || localNanos - own.excusedUntilNanos.orElse(localNanos) < 0) {
             return;
         }
         tenures.forEach((other, tenure) -> require(
                 other == sid || tenure.epoch() < own.epoch(),
                 Invariant.ONE_LEADER_ANSWERS,
-                () -> "server " + sid + ", leader of epoch " + own.epoch() + ", replies to a client while server "
-                        + other
-                        + " leads epoch " + tenure.epoch()));
+                () -> "server " + sid + ", leader of epoch " + own.epoch() + ", answers a read after server " + other
+                        + " has established epoch " + tenure.epoch()));
     }
 }

@@ -25,15 +25,18 @@ class StaleLeaderChecksTest {
     }
 
     @Test
-    void aSlowPacketExcusesRepliesForThreeQuartersOfTheMinimumTimeout() {
-        checks.sawSlowPacket(1, 1_000 * MILLIS);
-        assertThatCode(() -> checks.answered(1, 1_300 * MILLIS - 1)).doesNotThrowAnyException();
-        assertViolationAt(1_300 * MILLIS);
+    void aFollowerThatLeavesEarlyExcusesReadsForThreeQuartersOfTheMaximumTimeout() {
+        checks.left(8);
+        checks.steps(1, 1_000 * MILLIS);
+        checks.steps(1, 1_100 * MILLIS);
+        assertThatCode(() -> checks.answered(1, 1_600 * MILLIS - 1)).doesNotThrowAnyException();
+        assertViolationAt(1_600 * MILLIS);
     }
 
     @Test
-    void aSlowPacketAtAnotherServerIsNoExcuse() {
-        checks.sawSlowPacket(2, 1_000 * MILLIS);
+    void aFollowerOfAnotherLeaderIsNoExcuse() {
+        checks.left(9);
+        checks.steps(1, 1_000 * MILLIS);
         assertViolationAt(1_000 * MILLIS);
     }
 }

@@ -34,9 +34,9 @@ public final class LinearizableReads {
         return isRequested;
     }
 
-    /** Whether a sync must precede a read with this opcode. */
-    public boolean needsSync(int opcode) {
-        return isEnabled && isLookup(opcode);
+    /** Whether a sync must precede a read with this opcode. {@code isUnconfirmed} means that the server requires one for all clients. */
+    public boolean needsSync(int opcode, boolean isUnconfirmed) {
+        return (isEnabled || isUnconfirmed) && isLookup(opcode);
     }
 
     /** Whether a request with this opcode is a read that the local tree alone can answer. */

@@ -136,7 +136,8 @@ final class RequestPipeline {
             refuseIfLeaderCannotRead(request);
         }
         QueuedRequest sync = null;
-        if (link.linearizableReads().needsSync(request.opcode())
+        boolean isUnconfirmed = serving.hasQuorum() && serving.upstream().mustConfirmReads();
+        if (link.linearizableReads().needsSync(request.opcode(), isUnconfirmed)
                 && request.isRead()
                 && !link.requests().canShareSync(now)) {
             if (link.isReadOnly()) {

@@ -18,7 +18,6 @@ import io.matriarch.wire.quorum.AckEpoch;
 import io.matriarch.wire.quorum.QuorumPacket;
 import java.util.List;
 import java.util.Objects;
-import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -183,11 +182,6 @@ public final class Leader implements ZabRole, LearnerLinks.Handler {
     @Override
     public void reloaded() {
         exit.because(RESTORED);
-    }
-
-    /** If only the heartbeat responses are missing, returns the time until which a ZooKeeper leader would continue to serve. */
-    public OptionalLong earlyExitUntilNanos() {
-        return broadcast == null || isReloading ? OptionalLong.empty() : broadcast.earlyExitUntilNanos();
     }
 
     /** The server that takes over; null if an election is needed. */

@@ -25,7 +25,6 @@ import io.matriarch.wire.quorum.QuorumPacket;
 import io.matriarch.wire.quorum.SessionTouch;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -100,7 +99,7 @@ public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracke
         this.pacer = new TransferPacer(zab, links);
         this.treeLimits = new MemberTreeLimits(zab, links);
         this.closes = new SessionCloses(zab, proposer);
-        this.requests = new LeaderRequests(zab, sessions, proposer, closes, confirmed);
+        this.requests = new LeaderRequests(zab, sessions, proposer, closes, confirmed, this::mayRead);
         this.removals = new ZnodeReaper(zab.clock(), zab.history(), zab.clientService(), proposer::proposeUnchecked);
         this.succession = new Succession(zab, links, proposer, commitment, exit);
         this.nextQuorumCheckNanos = zab.now().plusMillis(zab.limits().tickMillis());
@@ -207,12 +206,13 @@ public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracke
         heartbeats.votedForAnother(voter);
     }
 
-    boolean isLeaseExpired() {
-        return lease.isExpired(zab.now());
+    /** The followers leave at once for a leader that a reconfiguration has designated. */
+    private boolean mayRead() {
+        return lease.allowsReads(zab.now()) && commitment.successor() == null;
     }
 
-    OptionalLong earlyExitUntilNanos() {
-        return lease.earlyExitUntilNanos();
+    boolean isLeaseExpired() {
+        return lease.isExpired(zab.now());
     }
 
     Succession succession() {
@@ -446,6 +446,9 @@ public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracke
         pingRounds.timePassed(now);
         if (isRetired) {
             return;
+        }
+        if (lease.needsPing(now)) {
+            pingRounds.beginIfIdle();
         }
         succession.preferAnother(now);
         if (now.isAtOrAfter(nextQuorumCheckNanos)) {

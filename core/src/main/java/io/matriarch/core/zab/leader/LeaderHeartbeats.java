@@ -146,7 +146,9 @@ public final class LeaderHeartbeats {
 
     /** Called when a regular ping round starts. For a learner without fast heartbeats, pings renew the lease for {@code syncLimit}. */
     void roundBegun(ActiveLearner learner, long round) {
-        if (isEnabled() && !learner.hasShortHeartbeats) {
+        if (learner.hasShortHeartbeats) {
+            learner.heartbeats.roundBegun(round);
+        } else if (isEnabled()) {
             learner.heartbeats.sent(round, clock.now().nanos(), limits.syncMillis());
         }
     }
@@ -154,6 +156,8 @@ public final class LeaderHeartbeats {
     void roundEchoed(ActiveLearner learner, long round) {
         if (isEnabled() && !learner.hasShortHeartbeats) {
             learner.heartbeats.echoed(round, clock.now().nanos());
+            lease.renew();
+        } else if (learner.heartbeats.roundEchoed(round)) {
             lease.renew();
         }
     }

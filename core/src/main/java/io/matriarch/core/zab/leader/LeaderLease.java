@@ -9,19 +9,19 @@ import io.matriarch.core.zab.role.RoleExit;
 import io.matriarch.core.zab.role.StepClock;
 import io.matriarch.core.zab.role.TimerLateness;
 import io.matriarch.wire.ServerId;
-import java.util.OptionalLong;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /**
- * The time until which an established leader may respond to its clients, derived from heartbeat responses ({@link LinkHeartbeats}).
+ * The times until which an established leader may serve its clients, derived from heartbeat responses ({@link LinkHeartbeats}).
  *
- * <p>The lease expires as soon as the voters that may have left could elect another leader. The leader then stops responding to clients
- * ({@link ClientService#serveUntil}). It resumes if heartbeat responses arrive, and otherwise steps down.
+ * <p>The lease expires as soon as the voters that may have left could elect another leader. The leader then holds its clients' requests
+ * ({@link ClientService#serveUntil}). It resumes if heartbeat responses arrive, and otherwise steps down. On a slow link, heartbeats can
+ * wait for seconds behind the transactions, and a slow disk delays their responses. A leader that still hears from such a follower keeps
+ * accepting requests (ZAB-R33).
  *
- * <p>On a slow link, heartbeats can wait for seconds behind the transactions, and a slow disk delays their responses. A leader that
- * still hears from such a follower is not cut off, so it keeps responding (ZAB-R33). Like a ZooKeeper leader, it may then serve a stale
- * read while the news of an election is in transit.
+ * <p>A read needs more, because no quorum confirms its result: a quorum must have answered a recent heartbeat (ZAB-R41). Otherwise the read
+ * waits for a ping round, like a sync.
  */
 final class LeaderLease {
     private final Membership membership;
@@ -36,12 +36,7 @@ final class LeaderLease {
     private boolean isExpired;
     private long expiredNanos;
     private long renewedFor;
-    /** The time of the last {@link #renew}, which each heartbeat calls. A long gap shows a pause of this process. */
-    private long renewedNanos;
-    /** A slow packet that was seen before this time may have arrived during such a pause, and its sender may have left since. */
-    private long caughtUpNanos;
-
-    private OptionalLong earlyExitUntilNanos = OptionalLong.empty();
+    private long readsEndNanos = Long.MAX_VALUE;
 
     LeaderLease(
             Membership membership,
@@ -58,20 +53,14 @@ final class LeaderLease {
         this.clientService = clientService;
         this.links = links;
         this.exit = exit;
-        this.renewedNanos = clock.now().nanos();
-        this.caughtUpNanos = renewedNanos;
     }
 
     /** Recomputes the lease after a change in the connections, the heartbeat responses or the voters. */
     void renew() {
         if (limits.heartbeat().isEnabled()) {
-            int minMillis = limits.heartbeat().minMillis();
-            if (clock.now().isAtOrAfter(LinkHeartbeats.boundAfter(renewedNanos, minMillis))) {
-                caughtUpNanos = clock.now().plusMillis(minMillis);
-            }
-            renewedNanos = clock.now().nanos();
-            endNanos = endNanos(this::boundNanos);
-            clientService.serveUntil(clock.now(), endNanos(this::heardUntilNanos));
+            endNanos = endNanos(this::boundNanos, this::canElect);
+            readsEndNanos = endNanos(follower -> follower.heartbeats.confirmedUntilNanos(), this::leaveNoQuorum);
+            clientService.serveUntil(clock.now(), endNanos(this::heardUntilNanos, this::canElect));
         }
     }
 
@@ -85,29 +74,46 @@ final class LeaderLease {
     }
 
     /**
-     * The earliest time at which the voters that may have left are a quorum; Long.MAX_VALUE if that cannot happen.
+     * The earliest time at which the voters that may have left end the lease; Long.MAX_VALUE if that cannot happen.
      *
      * @param stays gives the time until which a follower stays
+     * @param isEndedBy tests the voters that may have left
      */
-    private long endNanos(ToLongFunction<ActiveLearner> stays) {
-        if (isQuorumFreeAt(clock.now().nanos(), stays)) {
+    private long endNanos(ToLongFunction<ActiveLearner> stays, Predicate<Predicate<ServerId>> isEndedBy) {
+        if (isEndedBy.test(freeAt(clock.now().nanos(), stays))) {
             return clock.now().nanos();
         }
         long end = Long.MAX_VALUE;
         for (ActiveLearner learner : links.active()) {
             long nanos = stays.applyAsLong(learner);
-            if ((end == Long.MAX_VALUE || nanos - end < 0) && isQuorumFreeAt(nanos, stays)) {
+            if ((end == Long.MAX_VALUE || nanos - end < 0) && isEndedBy.test(freeAt(nanos, stays))) {
                 end = nanos;
             }
         }
         return end;
     }
 
-    private boolean isQuorumFreeAt(long nanos, ToLongFunction<ActiveLearner> stays) {
-        return canElect(sid -> {
+    private Predicate<ServerId> freeAt(long nanos, ToLongFunction<ActiveLearner> stays) {
+        return sid -> {
             ActiveLearner follower = links.follower(sid);
             return !sid.equals(membership.self()) && (follower == null || stays.applyAsLong(follower) - nanos <= 0);
-        });
+        };
+    }
+
+    /** Stricter than {@link #canElect}, which cannot know whether an oracle lets the other server continue alone. */
+    private boolean leaveNoQuorum(Predicate<ServerId> others) {
+        return !membership.ofCommitted().isQuorum(others.negate());
+    }
+
+    /** Whether the leader may answer a read from its tree without a ping round. */
+    boolean allowsReads(Now now) {
+        return !now.isAtOrAfter(readsEndNanos);
+    }
+
+    /** Whether reads will have to wait unless a ping round starts now, because followers run ZooKeeper or wait for their disks. */
+    boolean needsPing(Now now) {
+        long soonNanos = now.plusMillis(LinkHeartbeats.intervalMillis(limits) * 3 / 2);
+        return readsEndNanos != Long.MAX_VALUE && readsEndNanos - soonNanos <= 0;
     }
 
     /** The time until which the follower is guaranteed to stay. */
@@ -120,7 +126,7 @@ final class LeaderLease {
     /** Like {@link #boundNanos}, but a slow packet counts like the response to a heartbeat with the shortest timeout. */
     private long heardUntilNanos(ActiveLearner follower) {
         long bound = boundNanos(follower);
-        if (follower.slowPacketAt == null || !follower.slowPacketAt.isAtOrAfter(caughtUpNanos)) {
+        if (follower.slowPacketAt == null) {
             return bound;
         }
         long heard = LinkHeartbeats.boundAfter(
@@ -173,14 +179,7 @@ final class LeaderLease {
                 && links.isQuorumWith(follower -> follower.hasShortHeartbeats)
                 && !isQuorumDelayed(now, mostMillis)) {
             exit.because("no quorum of servers has answered heartbeats for more than " + millis + " ms");
-            long syncNanos = limits.syncMillis() * 1_000_000L;
-            earlyExitUntilNanos = OptionalLong.of(endNanos(follower -> follower.link.lastHeardNanos + syncNanos));
         }
-    }
-
-    /** If only the heartbeat responses are missing, returns the time until which a ZooKeeper leader would continue to serve. */
-    OptionalLong earlyExitUntilNanos() {
-        return earlyExitUntilNanos;
     }
 
     /** Whether a quorum still follows, although slow packets delay the heartbeats of some of its members (ZAB-R33). */

@@ -20,6 +20,7 @@ import io.matriarch.wire.quorum.QuorumPacket;
 import io.matriarch.wire.quorum.Revalidation;
 import io.matriarch.wire.quorum.RevalidationResponse;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -36,13 +37,15 @@ final class LeaderRequests implements Upstream {
     private final ObserverConfig observers;
     private final SessionCloses closes;
     private final LeaderConfirmationQueue confirmed;
+    private final BooleanSupplier mayRead;
 
     LeaderRequests(
             ZabContext zab,
             SessionTracker sessions,
             Proposer proposer,
             SessionCloses closes,
-            LeaderConfirmationQueue confirmed) {
+            LeaderConfirmationQueue confirmed,
+            BooleanSupplier mayRead) {
         this.self = zab.self();
         this.clientService = zab.clientService();
         this.clock = zab.clock();
@@ -51,6 +54,7 @@ final class LeaderRequests implements Upstream {
         this.observers = zab.observers();
         this.closes = closes;
         this.confirmed = confirmed;
+        this.mayRead = mayRead;
     }
 
     @Override
@@ -80,6 +84,11 @@ final class LeaderRequests implements Upstream {
     @Override
     public void sync(long sessionId, int cxid, Bytes body) {
         inTurn(null, sessionId, () -> sync(null, proposer.lastProposed(), () -> clientService.synced(clock.now())));
+    }
+
+    @Override
+    public boolean mustConfirmReads() {
+        return !mayRead.getAsBoolean();
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.matriarch.core.zab.Limits;
 import io.matriarch.core.zab.role.TypicalDelay;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks the heartbeats of one connection on the leader: their latency, and the time until which the learner is guaranteed to keep
@@ -34,6 +35,12 @@ public final class LinkHeartbeats {
 
     private boolean isBound;
     private long boundNanos;
+    /** When the newest packet was sent that the learner has provably received. */
+    private long confirmedNanos;
+    /** The last heartbeat before the oldest unanswered ping round, with the number of that round; null if there is none. */
+    private @Nullable Beat beforeRound;
+    /** The same for the last answered round. */
+    private @Nullable Beat receivedWithRound;
 
     private record Beat(long number, long sentNanos, long boundNanos) {}
 
@@ -85,6 +92,7 @@ public final class LinkHeartbeats {
     /** Records that the learner has provably received a packet that was sent at or after {@code sentNanos}. */
     void heardSince(long sentNanos) {
         isBound = true;
+        confirmedNanos = sentNanos;
         boundNanos = boundAfter(sentNanos, limits.syncMillis());
     }
 
@@ -120,7 +128,7 @@ public final class LinkHeartbeats {
             boundNanos = beat.boundNanos - boundNanos < 0 ? beat.boundNanos : boundNanos;
         }
         isBound = true;
-        outstanding.removeFirst();
+        confirmedNanos = outstanding.removeFirst().sentNanos;
     }
 
     /** Whether {@link #boundNanos} is valid. */
@@ -131,6 +139,37 @@ public final class LinkHeartbeats {
     /** The time until which the learner keeps following, unless its connection closes. Valid only if {@link #isBound}. */
     long boundNanos() {
         return boundNanos;
+    }
+
+    /** Records a ping round. Its response does not wait for the learner's disk, and proves that the earlier heartbeats have arrived. */
+    void roundBegun(long round) {
+        if (beforeRound == null && !outstanding.isEmpty()) {
+            long sentNanos = outstanding.getLast().sentNanos;
+            int shortest = Math.min(limits.heartbeat().minMillis(), limits.syncMillis());
+            beforeRound = new Beat(round, sentNanos, boundAfter(sentNanos, shortest));
+        }
+    }
+
+    /** Records the response to a ping round. Returns whether that may have changed {@link #confirmedUntilNanos}. */
+    boolean roundEchoed(long round) {
+        if (beforeRound == null || round < beforeRound.number) {
+            return false;
+        }
+        receivedWithRound = beforeRound;
+        beforeRound = null;
+        return true;
+    }
+
+    /**
+     * The time until which the learner confirms the leader's reads. It is never longer than a short timeout, even if the learner was given
+     * a long one, because a learner that restarts or loses its connection does not stay.
+     */
+    long confirmedUntilNanos() {
+        long recent = boundAfter(confirmedNanos, timeoutMillis());
+        long until = !isBound ? confirmedNanos : recent - boundNanos < 0 ? recent : boundNanos;
+        return receivedWithRound != null && receivedWithRound.boundNanos - until > 0
+                ? receivedWithRound.boundNanos
+                : until;
     }
 
     static long boundAfter(long sentNanos, int timeoutMillis) {

@@ -60,6 +60,13 @@ public final class PingRounds {
         return started + 1;
     }
 
+    /** Starts a round unless one is running. */
+    void beginIfIdle() {
+        if (completed == started) {
+            begin();
+        }
+    }
+
     void timePassed(Now now) {
         if (now.isAtOrAfter(deadlineNanos())) {
             begin();

@@ -17,6 +17,7 @@ import io.matriarch.wire.client.Request;
 import io.matriarch.wire.election.PeerState;
 import io.matriarch.wire.quorum.Heartbeat;
 import io.matriarch.wire.quorum.PacketType;
+import io.matriarch.wire.quorum.QuorumPacket;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -82,7 +83,7 @@ class LeaderLeaseTest {
         ScriptedClient client = client(followers);
         leader.afterMillis(3900);
         assertThat(client.asks(1, READ).answers()).isEmpty();
-        followers.get(0).echoesLast();
+        answersPings(followers.get(0));
         assertThat(client.answers()).containsExactly("1 0");
     }
 
@@ -103,17 +104,59 @@ class LeaderLeaseTest {
     }
 
     @Test
-    void r33_aLeaderServesReadsForAsLongAsTheFollowerThatItNeedsReportsASlowPacket() {
+    void r33_aSlowPacketKeepsTheLeaderButConfirmsNoRead() {
         List<ScriptedLearner> followers = lead(3, true);
         ScriptedClient client = client(followers);
         followers.get(1).disconnects();
         for (int millis = 0; millis < 3500; millis += INTERVAL) {
             leader.step(new Event.PacketArriving(followers.get(0).link())).afterMillis(INTERVAL);
         }
-        assertThat(client.asks(1, READ).answers()).containsExactly("1 0");
+        assertThat(client.asks(1, READ).answers()).isEmpty();
 
-        leader.afterMillis(HEARTBEAT.minMillis());
-        assertThat(client.asks(2, READ).answers()).containsExactly("1 0");
+        answersPings(followers.get(0));
+        assertThat(client.answers()).containsExactly("1 0");
+    }
+
+    /** Answers the last ping round until no further one starts. */
+    private static void answersPings(ScriptedLearner follower) {
+        for (long answered = 0; answered < lastRound(follower); ) {
+            answered = lastRound(follower);
+            follower.echoes(answered);
+        }
+    }
+
+    private static long lastRound(ScriptedLearner follower) {
+        return follower.packets(PacketType.PING).stream()
+                .mapToLong(QuorumPacket::zxid)
+                .max()
+                .orElse(0);
+    }
+
+    @Test
+    void aFollowerWhoseDiskHoldsBackItsHeartbeatResponsesConfirmsReadsByPings() {
+        List<ScriptedLearner> followers = lead(3, true);
+        ScriptedClient client = client(followers);
+        for (int xid = 1; xid <= 40; xid++) {
+            leader.step(new Event.PacketArriving(followers.get(0).link())).afterMillis(INTERVAL);
+            assertThat(client.asks(xid, READ).answers()).hasSize(xid);
+            answersPings(followers.get(0));
+        }
+    }
+
+    /** The follower may have restarted behind a partition, and elected another leader with the third server. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aFollowerWithALongTimeoutConfirmsReadsOnlyForAShortOne(boolean haveHeartbeats) {
+        List<ScriptedLearner> followers = lead(3, haveHeartbeats);
+        ScriptedClient client = client(followers);
+        followers.get(1).disconnects();
+        for (int xid = 1; xid <= 20; xid++) {
+            leader.afterMillis(INTERVAL);
+            followers.get(0).echoesLast();
+            assertThat(client.asks(xid, READ).answers()).hasSize(xid);
+        }
+        leader.afterMillis(HEARTBEAT.maxMillis());
+        assertThat(client.asks(21, READ).answers()).hasSize(20);
     }
 
     @Test
