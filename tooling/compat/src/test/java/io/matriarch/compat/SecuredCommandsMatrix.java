@@ -118,7 +118,7 @@ class SecuredCommandsMatrix {
     /** For a process that dies, {@code matriarch witness} closes a session over TLS, too. */
     private static void witnessClosesSessions(String secure, Path settings) throws Exception {
         Path socket = Files.createTempDirectory("witness").resolve("s");
-        ChildProcess witness = ProcessCommand.of(Installation.launcher().toString(), "witness")
+        ChildProcess witness = ProcessCommand.of(Installation.launcher().toString(), "witness", "--servers", secure)
                 .arguments("--socket", socket.toString(), "--client-configuration", settings.toString())
                 .start();
         ZKClientConfig config = new ZKClientConfig(settings);

@@ -16,11 +16,13 @@ final class LastLine {
     /** Waits for the end of the process and demands that it is such a one, with this in the line. */
     static void await(ServerProcess victim, String what) throws IOException {
         assertThat(victim.awaitOwnEnd(Addresses.START_BOUND)).as("exit code").isEqualTo(EXIT_STORAGE);
-        List<String> errors = Files.readAllLines(victim.log()).stream()
-                .filter(line -> line.contains("ERROR"))
-                .toList();
+        List<String> lines = Files.readAllLines(victim.log());
+        List<String> errors =
+                lines.stream().filter(line -> line.contains("ERROR")).toList();
         System.out.println("the last line of " + victim + ": " + errors);
-        assertThat(errors).hasSize(1);
-        assertThat(errors.get(0)).contains(what, "version-2", "check the disk");
+        // The cause is logged when the shutdown starts, and again when it has ended.
+        assertThat(errors).hasSize(2).allSatisfy(error -> assertThat(error)
+                .contains(what, "version-2", "check the disk"));
+        assertThat(lines).last().isEqualTo(errors.get(1));
     }
 }
