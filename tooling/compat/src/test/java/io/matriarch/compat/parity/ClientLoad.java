@@ -36,6 +36,7 @@ final class ClientLoad implements AutoCloseable {
     private final List<ClientSession> owners = new ArrayList<>();
     private final StaleReadCounter staleWhenHealthy = new StaleReadCounter();
     private final StaleReadCounter staleInEvents = new StaleReadCounter();
+    private final StaleReadCounter staleAtLeader = new StaleReadCounter();
     private String announced = "/";
 
     ClientLoad(TrialEnsemble ensemble) {
@@ -64,9 +65,11 @@ final class ClientLoad implements AutoCloseable {
     }
 
     /** Sends one write and one read to each member. The read asks for the latest write that was acknowledged before the previous call. */
-    synchronized void sendRequests() {
+    synchronized void sendRequests(int leaderId) {
         for (ServerClients server : clients()) {
-            server.read(announced, staleInEvents);
+            // A leader that is cut off cannot have become a follower, whose reads may lag.
+            boolean isCutOffLeader = server.host().id() == leaderId && ensemble.isCutOff(server.host());
+            server.read(announced, isCutOffLeader ? List.of(staleInEvents, staleAtLeader) : List.of(staleInEvents));
             server.write(SMALL_BYTES, 1);
         }
         announced = ledger.latest();
@@ -149,7 +152,9 @@ final class ClientLoad implements AutoCloseable {
                 UserOutcome.STALE_READS,
                 staleWhenHealthy.percent(),
                 UserOutcome.STALE_READS_IN_EVENTS,
-                staleInEvents.percent());
+                staleInEvents.percent(),
+                UserOutcome.STALE_READS_AT_LEADER,
+                staleAtLeader.count());
     }
 
     @Override

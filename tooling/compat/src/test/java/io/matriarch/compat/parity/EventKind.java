@@ -1,6 +1,7 @@
 package io.matriarch.compat.parity;
 
 import static io.matriarch.compat.parity.EventParameter.AT;
+import static io.matriarch.compat.parity.EventParameter.COUNT;
 import static io.matriarch.compat.parity.EventParameter.DISK;
 import static io.matriarch.compat.parity.EventParameter.DROP;
 import static io.matriarch.compat.parity.EventParameter.FOR;
@@ -18,6 +19,8 @@ import java.util.Locale;
 enum EventKind {
     /** SIGKILL, and a start after some time. */
     KILL(AT, FOR),
+    /** SIGKILL, and a start only after the step's other events, once the others serve. The step does not finish if they never do. */
+    DIE(AT),
     /** SIGTERM, and a start after some time. */
     STOP(AT, FOR),
     /** SIGSTOP, and SIGCONT after some time. */
@@ -36,8 +39,8 @@ enum EventKind {
     SLOW_DISK(AT, FOR, MILLIS),
     /** Restarts a server with an empty data directory. */
     REPLACE_DISK(AT),
-    /** Adds a voter with the lowest unused id. If that id was removed earlier, the server can return with its old disk. */
-    GROW(DISK),
+    /** Adds voters in one change, with the lowest unused ids. A server that was removed earlier can return with its old disk. */
+    GROW(DISK, COUNT),
     /** Removes a voter. */
     SHRINK(AT),
     /** Makes the lookups of all other servers fail. As in a container, a server has its own name in /etc/hosts. */

@@ -11,6 +11,8 @@ enum EventParameter {
     /** The readiness check before the next server stops. */
     PROBE("ruok|srvr|none"),
     DISK("old|new"),
+    /** The number of servers. */
+    COUNT("1|2"),
     ORDER("leader-first|leader-last"),
     /** The bandwidth in kbit/s. */
     KBIT("\\d{1,7}"),

@@ -1,97 +1,149 @@
 package io.matriarch.compat.parity;
 
-import io.matriarch.compat.parity.ParityComparison.Attempt;
+import static io.matriarch.compat.parity.UserOutcome.LOST_SESSIONS;
+import static io.matriarch.compat.parity.UserOutcome.LOST_WRITES;
+import static io.matriarch.compat.parity.UserOutcome.NO_READS;
+import static io.matriarch.compat.parity.UserOutcome.NO_READS_AT_LEADER;
+import static io.matriarch.compat.parity.UserOutcome.NO_READS_AT_OTHERS;
+import static io.matriarch.compat.parity.UserOutcome.NO_RECOVERY;
+import static io.matriarch.compat.parity.UserOutcome.NO_WRITES;
+import static io.matriarch.compat.parity.UserOutcome.NO_WRITES_AT_LEADER;
+import static io.matriarch.compat.parity.UserOutcome.NO_WRITES_AT_OTHERS;
+import static io.matriarch.compat.parity.UserOutcome.UNFINISHED;
+
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
- * The rows of docs/reference/compatibility.md in which Matriarch does not serve because ZooKeeper's behavior would lose data. A row applies
- * only if a server logged its message in that trial, and it never excuses lost writes, stale reads or resources.
+ * The rows of docs/reference/compatibility.md in which Matriarch does not serve because ZooKeeper's behavior is unsafe.
+ *
+ * <p>A row is decided for each step, from the sequence and ZooKeeper's result. Nothing that Matriarch did or logged is an input, because a
+ * guard that acts wrongly would then excuse itself. No row excuses lost writes, stale reads or resources.
  */
 enum Exemption {
-    /** Excuses no more downtime than the row's condition lasted, and the sessions that expire in such a time. */
-    EMPTY_VOTER("empty-voter", "does not vote (until it has heard from|while a voter)|An empty server counts only"),
-    /** Applies only if ZooKeeper did discard acknowledged writes. */
-    DIFFERENT_DATA("different-data", "belongs to another ensemble"),
-    /** Applies only to a reconfiguration during a slow disk, and excuses no more than the fsyncs that ZooKeeper omits. */
-    MEMBERSHIP_FSYNCS("membership-fsyncs", "configuration 0x\\p{XDigit}+ (adds|removes|changes)"),
-    /** Excuses only missing reads, for no longer than a ZooKeeper leader answered them without accepting a write. */
-    CUT_OFF_SERVER("cut-off-server", "no quorum of servers has answered heartbeats|support another server or are down");
+    /** A voter has lost its disk, and is a quorum together with missing voters. Excuses the time until those return. */
+    EMPTY_VOTER("empty-voter"),
+    /** ZooKeeper discarded acknowledged writes, and a disk from before that loss is in the ensemble. Excuses any loss of service. */
+    DIFFERENT_DATA("different-data"),
+    /** A reconfiguration meets a slow disk. Excuses the fsyncs that ZooKeeper omits, for the writes that need that disk. */
+    MEMBERSHIP_FSYNCS("membership-fsyncs"),
+    /** A server has no quorum. Excuses missing reads for as long as ZooKeeper answered reads there without accepting a write. */
+    CUT_OFF_SERVER("cut-off-server");
+
+    private static final double UNLIMITED = Double.POSITIVE_INFINITY;
 
     /** Three of the configuration's directory, and two of the admissions. */
     private static final int ADDITIONAL_FSYNCS = 5;
 
-    /** A client that hears nothing for two thirds of its 10 s session timeout gives up its connection. */
-    private static final double SESSION_AT_RISK_SECONDS = 6;
+    private static final double START_SECONDS = ServerHost.STARTUP_ALLOWANCE.toSeconds();
+
+    private static final Map<UserOutcome, UserOutcome> WRITES_AT_SAME_SERVERS = Map.of(
+            NO_READS, NO_WRITES, NO_READS_AT_LEADER, NO_WRITES_AT_LEADER, NO_READS_AT_OTHERS, NO_WRITES_AT_OTHERS);
 
     private final String row;
-    private final Pattern message;
 
-    Exemption(String row, String message) {
+    Exemption(String row) {
         this.row = row;
-        this.message = Pattern.compile(message);
     }
 
     String row() {
         return row;
     }
 
-    static Set<Exemption> loggedIn(String log) {
-        return Stream.of(values())
-                .filter(row -> row.message.matcher(log).find())
-                .collect(Collectors.toSet());
-    }
-
-    /** Returns the row that explains why the outcome is worse in this attempt, if any. */
-    static Optional<Exemption> find(UserOutcome outcome, Attempt attempt) {
-        return Stream.of(values())
-                .filter(row -> attempt.candidate().evidence().logged().contains(row) && row.excuses(outcome, attempt))
-                .findFirst();
-    }
-
-    private boolean excuses(UserOutcome outcome, Attempt attempt) {
-        double seconds = attempt.candidate().evidence().emptyVoterSeconds();
+    /** Returns how much of the outcome this row excuses in the step with this index, in the outcome's unit. */
+    double allowance(UserOutcome outcome, TrialResult zooKeeper, int index) {
+        StepConditions step =
+                StepConditions.of(EventSequence.parse(zooKeeper.sequence())).get(index);
         return switch (this) {
-            case EMPTY_VOTER ->
-                outcome.isDowntime()
-                        ? attempt.worstPair(outcome).excess(outcome) <= seconds
-                        : outcome == UserOutcome.LOST_SESSIONS && seconds >= SESSION_AT_RISK_SECONDS;
+            case EMPTY_VOTER -> emptyVoter(outcome, step, zooKeeper.value(outcome, index));
             case DIFFERENT_DATA ->
-                attempt.reference().value(UserOutcome.LOST_WRITES) > 0
-                        && (outcome.isDowntime()
-                                || Set.of(UserOutcome.NO_RECOVERY, UserOutcome.UNFINISHED, UserOutcome.LOST_SESSIONS)
-                                        .contains(outcome));
-            case MEMBERSHIP_FSYNCS ->
-                outcome.isDowntime()
-                        && attempt.worstPair(outcome).excess(outcome)
-                                <= ADDITIONAL_FSYNCS * fsyncSecondsInReconfigurations(attempt.candidate());
-            case CUT_OFF_SERVER ->
-                (outcome == UserOutcome.NO_READS || outcome == UserOutcome.NO_READS_AT_LEADER)
-                        && attempt.worstPair(outcome).excess(outcome) <= readSecondsWithoutQuorum(attempt.reference());
+                (outcome.isDowntime()
+                                        || Set.of(NO_RECOVERY, UNFINISHED, LOST_SESSIONS)
+                                                .contains(outcome))
+                                && zooKeeper.value(LOST_WRITES) > 0
+                                && canLeaveTwoHistories(step)
+                        ? UNLIMITED
+                        : 0;
+            case MEMBERSHIP_FSYNCS -> outcome.isDowntime() ? membershipFsyncs(outcome, step) : 0;
+            case CUT_OFF_SERVER -> cutOffServer(outcome, step, zooKeeper, index);
         };
     }
 
-    /** Returns the time without writes between the closing of Matriarch's connections and the end of ZooKeeper's syncLimit. */
-    private static double readSecondsWithoutQuorum(TrialResult trial) {
-        int syncMillis = Topology.SYNC_LIMIT
-                * EventSequence.parse(trial.sequence()).topology().tickMillis();
-        double seconds = Math.min(syncMillis / 1000.0, trial.value(UserOutcome.NO_WRITES));
-        return seconds - ClientSession.TIMEOUT_MILLIS / 3000.0;
+    private static double emptyVoter(UserOutcome outcome, StepConditions step, double zooKeeperSeconds) {
+        double outage = secondsWithoutWitness(step);
+        if (outcome == LOST_SESSIONS) {
+            return outage * 1000 >= ClientSession.TIMEOUT_MILLIS ? UNLIMITED : 0;
+        }
+        // From the restart that completes a quorum of empty servers, each restart takes a voter away.
+        int restarts = step.outrunsSynchronization() ? step.voters() - step.quorum() + 1 : 0;
+        return outcome.isDowntime() ? Math.max(0, outage - zooKeeperSeconds) + restarts * START_SECONDS : 0;
     }
 
-    /** Returns the sum of the disk delays that overlap with a reconfiguration. */
-    private static double fsyncSecondsInReconfigurations(TrialResult trial) {
-        EventSequence sequence = EventSequence.parse(trial.sequence());
-        Set<EventKind> changes = sequence.topology().isDynamic() ? Set.of(EventKind.GROW, EventKind.SHRINK) : Set.of();
-        return sequence.steps().stream()
-                .filter(step -> step.stream().anyMatch(event -> changes.contains(event.kind())))
-                .flatMap(List::stream)
-                .filter(event -> event.kind() == EventKind.SLOW_DISK)
-                .mapToDouble(event -> event.number(EventParameter.MILLIS) / 1000.0)
-                .sum();
+    /** Returns the time for which the empty voters and at least one missing voter are a quorum. */
+    private static double secondsWithoutWitness(StepConditions step) {
+        int empty = step.outrunsSynchronization()
+                ? step.voters()
+                : step.replacedDisks().size() + (step.rollsOntoNewDisks() ? 1 : 0);
+        List<OperatorEvent> missing = outagesWithData(step);
+        int needed = Math.max(1, step.quorum() - empty);
+        if (empty == 0 || missing.size() < needed) {
+            return 0;
+        }
+        OperatorEvent firstToEnd = missing.get(needed - 1);
+        boolean restarts = firstToEnd.kind() == EventKind.KILL || firstToEnd.kind() == EventKind.STOP;
+        return firstToEnd.number(EventParameter.FOR) + (restarts ? START_SECONDS : 0);
+    }
+
+    private static List<OperatorEvent> outagesWithData(StepConditions step) {
+        return step.outages().stream()
+                .filter(outage -> !step.replacedDisks().contains(StepConditions.role(outage)))
+                .toList();
+    }
+
+    /** A rollout replaces every member's disk, so only a server that was removed before it still has the former data. */
+    private static boolean canLeaveTwoHistories(StepConditions step) {
+        int empty = step.replacedDisks().size();
+        boolean foundsAnother = empty >= step.quorum()
+                && empty < step.voters()
+                && empty + outagesWithData(step).size() == step.voters();
+        return foundsAnother
+                || (step.addsOldDisk()
+                        && step.earlier().stream()
+                                .dropWhile(earlier -> earlier.votersAfter() >= earlier.voters())
+                                .anyMatch(StepConditions::outrunsSynchronization));
+    }
+
+    private static double membershipFsyncs(UserOutcome outcome, StepConditions step) {
+        if (!step.topology().isDynamic() || step.votersAfter() == step.voters()) {
+            return 0;
+        }
+        // The election after a leader's removal also interrupts reads.
+        boolean elects = step.atVoters(EventKind.SHRINK).anyMatch(Exemption::isAtLeader);
+        if (WRITES_AT_SAME_SERVERS.containsKey(outcome) && !elects) {
+            return 0;
+        }
+        boolean needsEveryDisk = Math.min(step.voters(), step.votersAfter()) == 2;
+        return step.atVoters(EventKind.SLOW_DISK)
+                .filter(disk -> needsEveryDisk || elects || isAtLeader(disk) || outcome == NO_WRITES_AT_OTHERS)
+                .mapToDouble(disk -> ADDITIONAL_FSYNCS * disk.number(EventParameter.MILLIS) / 1000.0)
+                .max()
+                .orElse(0);
+    }
+
+    private static double cutOffServer(UserOutcome outcome, StepConditions step, TrialResult zooKeeper, int index) {
+        UserOutcome writes = WRITES_AT_SAME_SERVERS.get(outcome);
+        boolean hasNoQuorum = step.losesQuorum() || (outcome == NO_READS_AT_LEADER && step.isLeaderCutOff());
+        // ZooKeeper notices closed connections within a tick, and then stops serving too.
+        if (writes == null || !hasNoQuorum || !step.hasSilentOutage()) {
+            return 0;
+        }
+        double readOnlySeconds = zooKeeper.value(writes, index) - zooKeeper.value(outcome, index);
+        double syncSeconds = Topology.SYNC_LIMIT * step.topology().tickMillis() / 1000.0;
+        return Math.max(0, Math.min(syncSeconds, readOnlySeconds));
+    }
+
+    private static boolean isAtLeader(OperatorEvent event) {
+        return StepConditions.role(event).equals("leader");
     }
 }

@@ -2,7 +2,6 @@ package io.matriarch.compat.parity;
 
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -40,35 +39,67 @@ record ParityComparison(List<Attempt> attempts, int maxAttempts) {
             return hasValues() && worstPair(outcome).excess(outcome) > 0;
         }
 
-        /**
-         * Considers the sum and each step, so that an advantage in one step does not hide a fault in another. A step counts only if both
-         * products reached it.
-         */
         ValuePair worstPair(UserOutcome outcome) {
-            int steps = outcome.isDowntime()
-                    ? Math.min(reference.steps().size(), candidate.steps().size())
-                    : 0;
-            if (steps == 0) {
-                return new ValuePair(reference.value(outcome), candidate.value(outcome), "");
+            return worstPair(outcome, List.of());
+        }
+
+        boolean isWorse(UserOutcome outcome) {
+            return hasValues()
+                    && worstPair(outcome, List.of(Exemption.values())).excess(outcome) > 0;
+        }
+
+        /** Returns the rows that together excuse the outcome, or none if it is within its limit or worse. */
+        List<Exemption> exemptions(UserOutcome outcome) {
+            if (!exceeds(outcome) || isWorse(outcome)) {
+                return List.of();
             }
-            return Stream.concat(
-                            Stream.of(sum(outcome, 0, steps, "")),
-                            IntStream.range(0, steps)
-                                    .mapToObj(step -> sum(outcome, step, step + 1, " in step " + (step + 1))))
+            return Stream.of(Exemption.values())
+                    .filter(row -> allowance(outcome, List.of(row), 0, commonSteps()) > 0)
+                    .toList();
+        }
+
+        /**
+         * Considers the sum and each step, so that an advantage or an exemption in one step does not hide a fault in another. The
+         * candidate's value is reduced by what the rows excuse.
+         */
+        private ValuePair worstPair(UserOutcome outcome, List<Exemption> rows) {
+            int steps = commonSteps();
+            if (!outcome.isDowntime() || steps == 0) {
+                // Only the candidate's last step can have ended its trial.
+                int from = outcome.endsTrial() ? Math.max(0, candidate.steps().size() - 1) : 0;
+                return new ValuePair(
+                        reference.value(outcome), candidate.value(outcome) - allowance(outcome, rows, from, steps), "");
+            }
+            List<ValuePair> pairs = IntStream.range(0, steps)
+                    .mapToObj(step -> pair(outcome, rows, step))
+                    .toList();
+            ValuePair sum = new ValuePair(
+                    pairs.stream().mapToDouble(ValuePair::reference).sum(),
+                    pairs.stream().mapToDouble(ValuePair::candidate).sum(),
+                    "");
+            return Stream.concat(Stream.of(sum), pairs.stream())
                     .max(Comparator.comparingDouble(pair -> pair.excess(outcome)))
                     .orElseThrow();
         }
 
-        private ValuePair sum(UserOutcome outcome, int from, int to, String scope) {
-            return new ValuePair(reference.sum(outcome, from, to), candidate.sum(outcome, from, to), scope);
+        private ValuePair pair(UserOutcome outcome, List<Exemption> rows, int step) {
+            double expected = reference.value(outcome, step);
+            double actual = candidate.value(outcome, step);
+            double excused = Math.min(allowance(outcome, rows, step, step + 1), Math.max(0, actual - expected));
+            return new ValuePair(expected, actual - excused, " in step " + (step + 1));
         }
 
-        Optional<Exemption> exemption(UserOutcome outcome) {
-            return exceeds(outcome) ? Exemption.find(outcome, this) : Optional.empty();
+        private double allowance(UserOutcome outcome, List<Exemption> rows, int from, int to) {
+            return IntStream.range(from, to)
+                    .mapToDouble(step -> rows.stream()
+                            .mapToDouble(row -> row.allowance(outcome, reference, step))
+                            .sum())
+                    .sum();
         }
 
-        boolean isWorse(UserOutcome outcome) {
-            return exceeds(outcome) && exemption(outcome).isEmpty();
+        /** A step counts only if both products reached it. */
+        private int commonSteps() {
+            return Math.min(reference.steps().size(), candidate.steps().size());
         }
 
         boolean hasValues() {

@@ -10,11 +10,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.matriarch.compat.parity.ParityComparison.Attempt;
 import io.matriarch.compat.parity.ParityComparison.Judgment;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class ParityComparisonTest {
@@ -91,8 +94,7 @@ class ParityComparisonTest {
 
     @Test
     void resultsOfAnEarlierProcess_giveTheSameComparison(@TempDir Path directory) throws IOException {
-        Attempt attempt =
-                attempt(result(NO_WRITES, 4), result(NO_WRITES, 20).logging("belongs to another ensemble", 2));
+        Attempt attempt = attempt(result(NO_WRITES, 4), result(NO_WRITES, 20));
         ResultLog log = new ResultLog(directory.resolve("results.jsonl"));
         log.add(attempt.reference());
         log.add(attempt.candidate());
@@ -101,6 +103,33 @@ class ParityComparisonTest {
         assertThat(read.comparison(SampleResult.SEQUENCE, "matriarch", 1)).isEqualTo(once(attempt));
         assertThat(new ParityReport(read, "matriarch", 1).tables())
                 .contains("1 sequences on matriarch", "1 worse", "20.0 s");
+    }
+
+    @Test
+    void resumedRun_dropsAnIncompleteLine(@TempDir Path directory) throws IOException {
+        Path file = directory.resolve("results.jsonl");
+        new ResultLog(file).add(equal.reference());
+        Files.writeString(file, "{\"name\":\"see", StandardOpenOption.APPEND);
+
+        ResultLog resumed = new ResultLog(file);
+        resumed.resume(1);
+        resumed.add(equal.candidate());
+        assertThat(new ResultLog(file).all()).containsExactly(equal.reference(), equal.candidate());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"NO_WRITES, 1", "LOST_WRITES, 2", "STALE_READS_AT_LEADER, 2"})
+    void resumedRun_repeatsAStarvedTrial_unlessItShowsWrongData(UserOutcome outcome, int kept, @TempDir Path directory)
+            throws IOException {
+        Attempt attempt = attempt(result(outcome, 0), result(outcome, 20).starved());
+        ResultLog log = new ResultLog(directory.resolve("results.jsonl"));
+        log.add(attempt.reference());
+        log.add(attempt.candidate());
+
+        log.resume(3);
+        assertThat(new ResultLog(directory.resolve("results.jsonl")).all())
+                .startsWith(attempt.reference())
+                .hasSize(kept);
     }
 
     private static ParityComparison once(Attempt attempt) {

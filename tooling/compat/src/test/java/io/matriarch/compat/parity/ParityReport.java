@@ -60,9 +60,9 @@ final class ParityReport {
     private static String describe(Attempt attempt, UserOutcome outcome) {
         ParityComparison.ValuePair pair = attempt.worstPair(outcome);
         return outcome.format(pair.candidate()) + " against " + outcome.format(pair.reference()) + pair.scope()
-                + attempt.exemption(outcome)
+                + attempt.exemptions(outcome).stream()
                         .map(row -> ", excused by " + row.row())
-                        .orElse("")
+                        .collect(Collectors.joining())
                 + (attempt.decides(outcome) ? "" : ", starved");
     }
 

@@ -31,15 +31,17 @@ final class ParitySurvey {
             throw new IllegalArgumentException(
                     "The results in --dir or --control differ from this run in --light-jit.");
         }
+        results.resume(maxAttempts);
     }
 
     /** Runs both products until {@code needsAttempt} is false, or the attempts are used up. */
     ParityComparison compare(
             String name, EventSequence sequence, ServerBuild candidate, Predicate<ParityComparison> needsAttempt) {
         ParityComparison comparison = results.comparison(sequence.toString(), candidate.name(), maxAttempts);
-        while (comparison.attempts().isEmpty()
-                || (comparison.attempts().size() < maxAttempts && needsAttempt.test(comparison))) {
-            int attempt = comparison.attempts().size() + 1;
+        // A resumed run can have gaps in its attempts.
+        for (int attempt = 1;
+                attempt <= maxAttempts && (comparison.attempts().isEmpty() || needsAttempt.test(comparison));
+                attempt++) {
             run(name, sequence, reference, attempt);
             run(name, sequence, candidate, attempt);
             comparison = results.comparison(sequence.toString(), candidate.name(), maxAttempts);

@@ -5,10 +5,13 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** A file with one {@link TrialResult} per line, appended as the trials finish. Thread-safe. */
 final class ResultLog {
@@ -17,14 +20,31 @@ final class ResultLog {
     private final Path file;
     private final List<TrialResult> results = new ArrayList<>();
 
-    /** Reads the file, if it exists. */
+    /** Reads the file, if it exists. A last line without its end is from an interrupted run, and is ignored. */
     ResultLog(Path file) throws IOException {
         this.file = file;
-        if (Files.exists(file)) {
-            for (String line : Files.readAllLines(file)) {
-                results.add(JSON.readValue(line, TrialResult.class));
-            }
+        String text = Files.exists(file) ? Files.readString(file) : "";
+        for (String line : text.substring(0, text.lastIndexOf('\n') + 1).lines().toList()) {
+            results.add(JSON.readValue(line, TrialResult.class));
         }
+    }
+
+    /** Prepares the file for more results. Removes the trials that left a sequence inconclusive, so that they run again. */
+    synchronized void resume(int maxAttempts) throws IOException {
+        Set<String> inconclusive = results.stream()
+                .filter(result -> !result.product().equals(ServerBuild.REFERENCE))
+                .filter(result -> comparison(result.sequence(), result.product(), maxAttempts)
+                                .judgment()
+                        == ParityComparison.Judgment.INCONCLUSIVE)
+                .map(TrialResult::sequence)
+                .collect(Collectors.toSet());
+        results.removeIf(result -> inconclusive.contains(result.sequence()) && result.provesNothing());
+        List<String> lines = new ArrayList<>();
+        for (TrialResult result : results) {
+            lines.add(JSON.writeValueAsString(result));
+        }
+        Path rewritten = Files.write(file.resolveSibling(file.getFileName() + ".new"), lines);
+        Files.move(rewritten, file, StandardCopyOption.ATOMIC_MOVE);
     }
 
     synchronized void add(TrialResult result) {

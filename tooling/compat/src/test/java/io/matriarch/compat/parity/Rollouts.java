@@ -50,22 +50,22 @@ final class Rollouts {
                 .toList();
     }
 
-    boolean grow(ServerHost leader, boolean hasNewDisk) {
-        if (ensemble.voters().size() == Topology.MAX_VOTERS) {
+    boolean grow(ServerHost leader, boolean hasNewDisk, int count) {
+        List<ServerHost> former = order(leader, false);
+        List<ServerHost> joiners = ensemble.hosts().stream()
+                .filter(host -> !former.contains(host))
+                .limit(Math.min(count, Topology.MAX_VOTERS - ensemble.voters().size()))
+                .toList();
+        if (joiners.isEmpty()) {
             return true;
         }
-        List<ServerHost> former = order(leader, false);
-        ServerHost joiner = ensemble.hosts().stream()
-                .filter(host -> !former.contains(host))
-                .findFirst()
-                .orElseThrow();
         if (hasNewDisk) {
-            joiner.replaceDisk();
+            joiners.forEach(ServerHost::replaceDisk);
         }
-        ensemble.add(joiner);
-        ensemble.configure(joiner);
-        joiner.start();
-        if (!await(joiner::answersRuok)) {
+        joiners.forEach(ensemble::add);
+        joiners.forEach(ensemble::configure);
+        joiners.forEach(ServerHost::start);
+        if (!await(() -> joiners.stream().allMatch(ServerHost::answersRuok))) {
             return false;
         }
         return ensemble.topology().isDynamic() ? reconfigure(ensemble.members()) : deployConfiguration(former);
@@ -89,13 +89,28 @@ final class Rollouts {
         return hasFinished;
     }
 
+    /** Waits until the other voters serve, unless they are too few for a quorum. */
+    boolean awaitServiceWithout(List<ServerHost> dead) {
+        List<ServerHost> others =
+                ensemble.voters().stream().filter(host -> !dead.contains(host)).toList();
+        boolean hasFinished = 2 * others.size() <= ensemble.voters().size()
+                || await(() -> others.stream().allMatch(host -> host.status().isPresent()));
+        if (!hasFinished) {
+            timeline.note("a quorum of the voters runs, but does not serve");
+        }
+        return hasFinished;
+    }
+
     /**
      * Restarts servers with the new {@code zoo.cfg}, and continues after some seconds even if one does not serve. A ZooKeeper server that
-     * knows four voters cannot join the leader of the former three until more servers have restarted.
+     * knows four voters cannot join the leader of the former three until more servers have restarted. A server that is down only
+     * gets the file: a deployment does not repair a dead host.
      */
     private boolean deployConfiguration(List<ServerHost> order) {
         for (ServerHost host : order) {
-            host.restart(() -> ensemble.configure(host));
+            if (!host.deploy(() -> ensemble.configure(host))) {
+                continue;
+            }
             if (!await(host::answersRuok)) {
                 return false;
             }

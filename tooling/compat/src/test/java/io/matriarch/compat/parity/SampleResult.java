@@ -5,15 +5,13 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /** Builds the results of imaginary trials. Outcomes that are not set are zero. */
 final class SampleResult {
     static final String SEQUENCE =
-            "voters=3 observers=0 tls=none tick=500 latency=0 members=zoo.cfg: replace-disk(at=leader)";
+            "voters=3 observers=0 tls=none tick=500 latency=0 members=zoo.cfg: replace-disk(at=leader); restart(at=leader)";
 
     private final Map<UserOutcome, Double> values = new EnumMap<>(UserOutcome.class);
-    private TrialResult.GuardEvidence evidence = new TrialResult.GuardEvidence(Set.of(), 0);
     private final List<Map<UserOutcome, Double>> steps = new ArrayList<>();
     private long stallMillis;
     private String sequence = SEQUENCE;
@@ -32,13 +30,12 @@ final class SampleResult {
     }
 
     SampleResult step(UserOutcome outcome, double seconds) {
-        steps.add(Map.of(outcome, seconds));
-        values.merge(outcome, seconds, Double::sum);
-        return this;
+        return step(Map.of(outcome, seconds));
     }
 
-    SampleResult logging(String log, double emptyVoterSeconds) {
-        evidence = new TrialResult.GuardEvidence(Exemption.loggedIn(log), emptyVoterSeconds);
+    SampleResult step(Map<UserOutcome, Double> downtime) {
+        steps.add(downtime);
+        downtime.forEach((outcome, seconds) -> values.merge(outcome, seconds, Double::sum));
         return this;
     }
 
@@ -61,7 +58,6 @@ final class SampleResult {
                 1,
                 values,
                 steps,
-                evidence,
                 new TrialResult.Cost(30, 10, stallMillis, 1),
                 "logs/1");
     }

@@ -8,15 +8,17 @@ import java.util.stream.Stream;
 
 /**
  * Draws the sequence of a seed. A step is one event, or a lasting condition with a second event on another server. The weights favor
- * cheap topologies, and pairs in which the second event hits a server that the quorum needs because of the first.
+ * cheap topologies, and pairs in which the second event hits a server that the quorum needs because of the first. Some sequences
+ * start with a round trip of the membership, because servers remember former members.
  */
 final class SequenceGenerator {
     private static final String ALONE =
-            "roll:9 resize:7 kill:2 stop:1 freeze:2 restart:1 reset-link:1 cut-link:2 slow-link:1 slow-disk:1 replace-disk:2"
+            "roll:9 resize:4 kill:2 stop:1 freeze:2 restart:1 reset-link:1 cut-link:2 slow-link:1 slow-disk:1 replace-disk:2"
                     + " change-address:2 dns-outage:1 idle:1";
     private static final String CONDITIONS = "slow-link:9 dns-outage:5 slow-disk:3 cut-link:1 kill:1 stop:1 freeze:1";
     private static final String DURING_CONDITION =
             "reset-link:7 kill:5 stop:3 restart:1 freeze:1 cut-link:1 replace-disk:1 change-address:1 roll:1 resize:1";
+    private static final String DURING_RETURN = "die:8 stop:1 cut-link:1 freeze:1 none:2";
 
     private static final int MIN_EVENTS = 2;
     private static final int ENOUGH_EVENTS = 4;
@@ -35,7 +37,7 @@ final class SequenceGenerator {
                 Topology.Tls.valueOf(draw(voters == 3 ? "NONE:22 QUORUM:2 ALL:1" : "NONE:28 QUORUM:2 ALL:1")),
                 Integer.parseInt(draw("500:1 1000:2 2000:2")),
                 Integer.parseInt(draw("0:3 2:1 5:2 10:2")),
-                random.nextInt(5) < 3);
+                random.nextBoolean());
     }
 
     static EventSequence generate(long seed) {
@@ -44,17 +46,40 @@ final class SequenceGenerator {
 
     private EventSequence sequence() {
         List<List<OperatorEvent>> steps = new ArrayList<>();
-        int events = 0;
-        int seconds = 0;
-        while (events < MIN_EVENTS || (events < ENOUGH_EVENTS && seconds < ENOUGH_SECONDS)) {
-            for (List<OperatorEvent> step : random.nextInt(100) < 55 ? List.of(pair()) : alone()) {
-                steps.add(step);
-                events += step.size();
-                seconds +=
-                        3 + step.stream().mapToInt(this::estimatedSeconds).max().orElse(0);
-            }
+        if (random.nextInt(100) < (topology.isDynamic() ? 15 : 45)) {
+            steps.addAll(roundTrip());
+        }
+        while (!isLongEnough(steps)) {
+            steps.addAll(random.nextInt(100) < 55 ? List.of(pair()) : alone());
         }
         return new EventSequence(topology, List.copyOf(steps));
+    }
+
+    private boolean isLongEnough(List<List<OperatorEvent>> steps) {
+        int events = steps.stream().mapToInt(List::size).sum();
+        int seconds = steps.stream()
+                .mapToInt(step ->
+                        3 + step.stream().mapToInt(this::estimatedSeconds).max().orElse(0))
+                .sum();
+        return events >= ENOUGH_EVENTS || (events >= MIN_EVENTS && seconds >= ENOUGH_SECONDS);
+    }
+
+    /** Removes voters one by one, and adds their ids again in one change. That change mostly meets an outage. */
+    private List<List<OperatorEvent>> roundTrip() {
+        int count = voters == 3 ? 1 : Integer.parseInt(draw("1:1 2:3"));
+        List<List<OperatorEvent>> steps = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            steps.add(List.of(event("shrink", draw("leader:1 follower:1 other:2"), "")));
+        }
+        // Two voters cannot commit a reconfiguration until both run.
+        String outage =
+                draw(DURING_RETURN).replace("die", topology.isDynamic() && voters - count == 2 ? "kill" : "die");
+        OperatorEvent grow = OperatorEvent.parse("grow(disk=" + draw("new:3 old:1") + ",count=" + count + ")");
+        steps.add(
+                outage.equals("none")
+                        ? List.of(grow)
+                        : List.of(event(outage, draw("leader:1 follower:2"), draw("8:1 17:1")), grow));
+        return steps;
     }
 
     /** Returns one step with one event, or several changes of the membership in a row. */
@@ -117,7 +142,7 @@ final class SequenceGenerator {
         boolean grows = voters == topology.voters() ? random.nextBoolean() : voters < topology.voters();
         voters += grows ? 1 : -1;
         return grows
-                ? "grow(disk=" + draw("new:2 old:1") + ")"
+                ? "grow(disk=" + draw("new:2 old:1") + ",count=1)"
                 : "shrink(at=" + target.replace("observer", "follower") + ")";
     }
 

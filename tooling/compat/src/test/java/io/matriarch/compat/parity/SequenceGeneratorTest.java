@@ -7,6 +7,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -46,12 +47,12 @@ class SequenceGeneratorTest {
     @Test
     void seedsCoverEachEvent_aloneAndInPairs() {
         assertThat(kindsInSteps(step -> step.size() == 1))
-                .containsAll(EnumSet.complementOf(EnumSet.of(EventKind.BURST)));
+                .containsAll(EnumSet.complementOf(EnumSet.of(EventKind.BURST, EventKind.DIE)));
         assertThat(kindsInSteps(step -> step.size() > 1)).containsAll(EnumSet.complementOf(EnumSet.of(EventKind.IDLE)));
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"AT", "PROBE", "DISK", "ORDER", "DROP", "REPLY"})
+    @EnumSource(names = {"AT", "PROBE", "DISK", "COUNT", "ORDER", "DROP", "REPLY"})
     void seedsCoverEachChoice(EventParameter parameter) {
         assertThat(sequences.stream()
                         .flatMap(sequence -> sequence.events().stream())
@@ -75,6 +76,17 @@ class SequenceGeneratorTest {
                         .filter(sequence -> sequence.toString().matches(".*shrink.*grow.*"))
                         .map(sequence -> sequence.topology().isDynamic()))
                 .contains(true, false);
+    }
+
+    /** At one in twelve, the 40 sequences of a release check lack the pattern in 3 % of the runs. */
+    @Test
+    void removedIdsOftenReturnEmpty_whileAVoterIsDead() {
+        Pattern regrow = Pattern.compile("zoo\\.cfg:.*shrink.*; die\\S* \\+ grow\\(disk=new");
+        assertThat(LongStream.rangeClosed(1, 2400)
+                        .mapToObj(seed -> SequenceGenerator.generate(seed).toString())
+                        .filter(regrow.asPredicate())
+                        .count())
+                .isGreaterThan(2400 / 12);
     }
 
     @Test

@@ -11,7 +11,7 @@ class SequenceShrinkerTest {
 
     private final EventSequence failing = EventSequence.parse(
             "voters=5 observers=1 tls=all tick=500 latency=2 members=reconfig:"
-                    + " restart(at=leader); dns-outage(for=9,reply=none) + burst(kb=100) + kill(at=leader,for=3); grow(disk=new)");
+                    + " restart(at=leader); dns-outage(for=9,reply=none) + burst(kb=100) + kill(at=leader,for=3); grow(disk=new,count=1)");
 
     @Test
     void onlyTheEventsThatCauseTheFailureRemain_andNoSequenceRunsTwice() {

@@ -5,17 +5,14 @@ import io.matriarch.harness.ensemble.ChildProcesses;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
@@ -41,7 +38,6 @@ final class SequenceTrial {
     private final Map<UserOutcome, Double> values = new EnumMap<>(UserOutcome.class);
     private TrialResult.Cost cost = new TrialResult.Cost(0, 0, 0, 0);
     private List<Map<UserOutcome, Double>> steps = List.of();
-    private double emptyVoterSeconds;
 
     SequenceTrial(SharedFixtures fixtures, ServerBuild build, EventSequence sequence, Path logs) {
         this.fixtures = fixtures;
@@ -62,7 +58,7 @@ final class SequenceTrial {
             values.clear();
         }
         timeline.note(values + " " + cost);
-        TrialResult.GuardEvidence evidence = new TrialResult.GuardEvidence(keepLogs(directory), emptyVoterSeconds);
+        keepLogs(directory);
         ChildProcesses.delete(directory.toFile());
         return new TrialResult(
                 name,
@@ -72,7 +68,6 @@ final class SequenceTrial {
                 attempt,
                 values,
                 steps,
-                evidence,
                 cost,
                 logs.toString());
     }
@@ -92,7 +87,6 @@ final class SequenceTrial {
             values.putAll(monitor.outcomes());
             values.putAll(load.audit(timeline));
             steps = monitor.steps();
-            emptyVoterSeconds = monitor.emptyVoterSeconds();
             cost = monitor.cost((System.nanoTime() - startNanos) / 1e9);
         }
     }
@@ -161,9 +155,8 @@ final class SequenceTrial {
         return leader.get();
     }
 
-    /** Copies the logs and configuration files of the servers that ran, and returns the guards that they logged. */
-    private Set<Exemption> keepLogs(Path directory) throws IOException {
-        Set<Exemption> logged = EnumSet.noneOf(Exemption.class);
+    /** Copies the logs and configuration files of the servers that ran. */
+    private void keepLogs(Path directory) throws IOException {
         ChildProcesses.delete(logs.toFile());
         timeline.writeTo(logs);
         try (Stream<Path> files = Files.walk(directory, 2)) {
@@ -172,11 +165,9 @@ final class SequenceTrial {
                 if (Files.exists(file.resolveSibling("server.log"))) {
                     Path copy = logs.resolve(directory.relativize(file));
                     Files.createDirectories(copy.getParent());
-                    logged.addAll(
-                            Exemption.loggedIn(Files.readString(Files.copy(file, copy), StandardCharsets.ISO_8859_1)));
+                    Files.copy(file, copy);
                 }
             }
         }
-        return logged;
     }
 }

@@ -1,5 +1,6 @@
 package io.matriarch.compat.parity;
 
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.zookeeper.AsyncCallback;
@@ -60,7 +61,6 @@ final class ServerClients implements AutoCloseable {
         AsyncCallback.StringCallback done = (code, path, context, name) -> {
             if (code == KeeperException.Code.OK.intValue()) {
                 ledger.acknowledge(path);
-                host.noteServed();
                 lastWriteNanos = System.nanoTime();
             }
             writesInFlight.decrementAndGet();
@@ -74,14 +74,14 @@ final class ServerClients implements AutoCloseable {
                         null);
     }
 
-    /** Sends a plain read of an acknowledged znode, unless one is in flight. */
-    void read(String acknowledged, StaleReadCounter counter) {
+    /** Sends a plain read of an acknowledged znode, unless one is in flight. Each counter records the response. */
+    void read(String acknowledged, List<StaleReadCounter> counters) {
         if (isReading.getAndSet(true)) {
             return;
         }
         AsyncCallback.StatCallback done = (code, path, context, stat) -> {
             if (code == KeeperException.Code.OK.intValue() || code == KeeperException.Code.NONODE.intValue()) {
-                counter.add(stat == null);
+                counters.forEach(counter -> counter.add(stat == null));
                 lastReadNanos = System.nanoTime();
             }
             isReading.set(false);

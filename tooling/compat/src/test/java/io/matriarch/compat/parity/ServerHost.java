@@ -24,11 +24,13 @@ final class ServerHost {
     static final int CLIENT_PORT = 2181;
     static final int SECURE_PORT = 2281;
 
+    /** The time that the start of a JVM may take. */
+    static final Duration STARTUP_ALLOWANCE = Duration.ofSeconds(3);
+
     /** The data is in memory, so each fsync gets the latency of a fast disk. */
     private static final int FSYNC_MILLIS = 1;
 
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
-    private static final Duration STARTUP_ALLOWANCE = Duration.ofSeconds(3);
     private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration STARTUP_POLL_INTERVAL = Duration.ofMillis(200);
     private static final String AS_OWN_HOST =
@@ -50,7 +52,6 @@ final class ServerHost {
     private volatile State state = State.STOPPED;
     private volatile CompletableFuture<Void> startup = new CompletableFuture<>();
     private volatile long startNanos;
-    private volatile boolean isEmpty = true;
 
     ServerHost(ServerProcess process, HostNetwork network, Path faultLibrary, Timeline timeline) throws IOException {
         this.process = process;
@@ -88,17 +89,6 @@ final class ServerHost {
     /** Returns whether clients expect the server to serve. A start that takes long, for example because of DNS, is downtime. */
     boolean isExpected() {
         return hasStarted() || (isRunning() && System.nanoTime() - startNanos > STARTUP_ALLOWANCE.toNanos());
-    }
-
-    /** Returns whether the server has served no client since it got its disk. */
-    boolean isEmpty() {
-        return isEmpty;
-    }
-
-    void noteServed() {
-        if (isRunning()) {
-            isEmpty = false;
-        }
     }
 
     synchronized void start() {
@@ -166,13 +156,22 @@ final class ServerHost {
         start();
     }
 
+    /** Applies a change that needs a restart, and returns whether the server restarted. A server that is down stays down. */
+    synchronized boolean deploy(Runnable change) {
+        if (state == State.STOPPED) {
+            change.run();
+            return false;
+        }
+        restart(change);
+        return true;
+    }
+
     /** Deletes the data of a stopped server, and writes myid as its provisioning would. */
     void replaceDisk() {
         File data = directory().resolve("data").toFile();
         ChildProcesses.delete(data);
         data.mkdir();
         write("data/myid", id() + "\n");
-        isEmpty = true;
         timeline.note("server " + id() + " has an empty disk");
     }
 

@@ -10,6 +10,10 @@ final class StaleReadCounter {
         stale += isStale ? 1 : 0;
     }
 
+    synchronized double count() {
+        return stale;
+    }
+
     synchronized double percent() {
         return reads == 0 ? 0 : 100.0 * stale / reads;
     }

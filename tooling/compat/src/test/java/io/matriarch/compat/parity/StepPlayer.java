@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiPredicate;
 
 /** Runs the overlapping events of one step, with the roles that the servers have at its start. */
@@ -22,6 +23,7 @@ final class StepPlayer {
     private final Rollouts rollouts;
     private final ServerHost leader;
     private final Map<String, ServerHost> roles = new HashMap<>();
+    private final List<ServerHost> dead = new CopyOnWriteArrayList<>();
 
     StepPlayer(TrialEnsemble ensemble, ClientLoad load, Timeline timeline, ServerHost leader) {
         this.ensemble = ensemble;
@@ -56,7 +58,10 @@ final class StepPlayer {
             }
         }
         CompletableFuture.allOf(running.toArray(CompletableFuture<?>[]::new)).join();
-        return running.stream().allMatch(CompletableFuture::join);
+        boolean hasFinished = running.stream().allMatch(CompletableFuture::join)
+                && (dead.isEmpty() || rollouts.awaitServiceWithout(dead));
+        ensemble.members().stream().filter(dead::contains).forEach(ServerHost::start);
+        return hasFinished;
     }
 
     private boolean play(OperatorEvent event) {
@@ -76,6 +81,10 @@ final class StepPlayer {
                 () -> ensemble.members().stream().filter(target::equals).forEach(ServerHost::start);
         switch (event.kind()) {
             case KILL -> hold(event, () -> load.withWritesInFlight(target::kill), startIfMember);
+            case DIE -> {
+                load.withWritesInFlight(target::kill);
+                dead.add(target);
+            }
             case STOP -> hold(event, () -> load.withWritesInFlight(target::stop), startIfMember);
             case FREEZE -> hold(event, () -> load.withWritesInFlight(target::freeze), target::thaw);
             case RESTART -> target.restart(() -> {});
@@ -115,7 +124,7 @@ final class StepPlayer {
                         hasNewDisk(event) ? ServerHost::replaceDisk : host -> {});
             }
             case GROW -> {
-                return rollouts.grow(leader, hasNewDisk(event));
+                return rollouts.grow(leader, hasNewDisk(event), event.number(EventParameter.COUNT));
             }
             case SHRINK -> {
                 return rollouts.shrink(leader, target);

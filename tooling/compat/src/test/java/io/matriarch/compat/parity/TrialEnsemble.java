@@ -80,6 +80,11 @@ final class TrialEnsemble implements AutoCloseable {
         return observers.contains(host.id());
     }
 
+    /** Returns whether packets are dropped between the host and every other voter. */
+    boolean isCutOff(ServerHost host) {
+        return voters().stream().allMatch(other -> other.equals(host) || network.isCut(host.id(), other.id()));
+    }
+
     Optional<ServerHost> leader() {
         return voters().stream()
                 .filter(host -> host.status().filter(ServerStatus::isLeader).isPresent())

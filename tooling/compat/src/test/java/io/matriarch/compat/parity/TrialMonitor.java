@@ -29,7 +29,6 @@ final class TrialMonitor implements AutoCloseable {
     private volatile boolean isClosed;
     private volatile int leaderId;
     private String lastState = "";
-    private double emptyVoterSeconds;
     private long stallMillis;
     private long runnableThreads;
     private int ticks;
@@ -68,10 +67,6 @@ final class TrialMonitor implements AutoCloseable {
         return List.copyOf(steps);
     }
 
-    double emptyVoterSeconds() {
-        return emptyVoterSeconds;
-    }
-
     TrialResult.Cost cost(double seconds) {
         return new TrialResult.Cost(
                 seconds,
@@ -97,7 +92,7 @@ final class TrialMonitor implements AutoCloseable {
             }
             lastNanos = now;
             if (ticks % TICKS_PER_REQUEST == 0) {
-                load.sendRequests();
+                load.sendRequests(leaderId);
             }
             if (ticks++ % TICKS_PER_RESOURCE_SAMPLE == 0) {
                 ensemble.hosts().forEach(host -> host.resources().sample());
@@ -126,7 +121,6 @@ final class TrialMonitor implements AutoCloseable {
                     isExpected && noReads.test(server),
                     share);
         }
-        emptyVoterSeconds += hasEmptyVoterAndMissingVoter() ? seconds : 0;
         String state = "no writes at " + ids(all, noWrites) + ", no reads at " + ids(all, noReads);
         if (!state.equals(lastState)) {
             timeline.note(state);
@@ -136,15 +130,6 @@ final class TrialMonitor implements AutoCloseable {
 
     private void add(UserOutcome outcome, boolean isDown, double seconds) {
         steps.get(steps.size() - 1).merge(outcome, isDown ? seconds : 0, Double::sum);
-    }
-
-    private boolean hasEmptyVoterAndMissingVoter() {
-        List<ServerHost> voters = ensemble.voters();
-        return voters.stream()
-                .filter(voter -> voter.isRunning() && voter.isEmpty())
-                .anyMatch(empty -> voters.stream()
-                        .anyMatch(other -> !other.equals(empty)
-                                && (!other.hasStarted() || ensemble.network().isCut(empty.id(), other.id()))));
     }
 
     private static List<Integer> ids(List<ServerClients> servers, Predicate<ServerClients> condition) {

@@ -2,7 +2,6 @@ package io.matriarch.compat.parity;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * The result of one sequence on one product, and a line of results.jsonl.
@@ -21,21 +20,12 @@ record TrialResult(
         int attempt,
         Map<UserOutcome, Double> values,
         List<Map<UserOutcome, Double>> steps,
-        GuardEvidence evidence,
         Cost cost,
         String logs) {
     static final long MAX_STALL_MILLIS = 1_000;
 
     /** A starting JVM alone has about three runnable threads. */
     static final double MAX_THREADS_PER_CPU = 8;
-
-    /**
-     * The signs that one of Matriarch's guards acted.
-     *
-     * @param logged the rows of compatibility.md that a server logged
-     * @param emptyVoterSeconds the time in which a voter ran without data while another voter was stopped, starting, frozen or cut off
-     */
-    record GuardEvidence(Set<Exemption> logged, double emptyVoterSeconds) {}
 
     /**
      * The resources of the trial, and the state of the machine.
@@ -49,15 +39,21 @@ record TrialResult(
         return values.getOrDefault(outcome, 0.0);
     }
 
-    /** Returns the downtime of the steps from index {@code from} to {@code to}, exclusive. */
-    double sum(UserOutcome outcome, int from, int to) {
-        return steps.subList(from, to).stream()
-                .mapToDouble(step -> step.getOrDefault(outcome, 0.0))
-                .sum();
+    /** Returns the downtime of the step with this index. */
+    double value(UserOutcome outcome, int step) {
+        return steps.get(step).getOrDefault(outcome, 0.0);
     }
 
     boolean hasValues() {
         return !values.isEmpty();
+    }
+
+    /** Returns whether the trial could not be set up, or was starved and shows no wrong data. */
+    boolean provesNothing() {
+        return !hasValues()
+                || (wasStarved()
+                        && value(UserOutcome.LOST_WRITES) == 0
+                        && value(UserOutcome.STALE_READS_AT_LEADER) == 0);
     }
 
     boolean wasStarved() {

@@ -8,6 +8,8 @@ import java.util.Locale;
  */
 enum UserOutcome {
     LOST_WRITES("acknowledged writes lost", "%", 2, 0),
+    /** The number of stale reads at the step's leader while it is cut off from the other voters, which may have replaced it. */
+    STALE_READS_AT_LEADER("stale reads at former leader", "", 1, 0),
     NO_RECOVERY("service did not return", "", 1, 0),
     UNFINISHED("rollouts that did not finish", "", 1, 0),
     NO_WRITES("no writes at any server", "s", 1.25, 2.5),
@@ -56,9 +58,14 @@ enum UserOutcome {
         return unit.equals("s");
     }
 
+    /** Returns whether the step with this outcome is the last of its trial. */
+    boolean endsTrial() {
+        return this == NO_RECOVERY || this == UNFINISHED;
+    }
+
     /** Returns whether a busy machine changes the value. */
     boolean dependsOnTiming() {
-        return this != LOST_WRITES && this != PEAK_MEMORY;
+        return this != LOST_WRITES && this != STALE_READS_AT_LEADER && this != PEAK_MEMORY;
     }
 
     String tolerance() {
