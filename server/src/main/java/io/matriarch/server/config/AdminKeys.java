@@ -1,12 +1,12 @@
 package io.matriarch.server.config;
 
+import io.matriarch.keys.internal.FileLimit;
 import io.matriarch.server.config.Key.Feature;
 import io.matriarch.server.internal.Internal;
 import io.matriarch.storage.TextFileDecoder;
 import io.matriarch.wire.election.HostPort;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
@@ -119,7 +119,7 @@ public final class AdminKeys {
         try {
             String password = file.isEmpty()
                     ? null
-                    : TextFileDecoder.decode(Files.readAllBytes(Path.of(file)), StandardCharsets.UTF_8)
+                    : TextFileDecoder.decode(FileLimit.VALUE.read(Path.of(file)), StandardCharsets.UTF_8)
                             .strip();
             if (password == null || !password.isEmpty()) {
                 return new AdminSettings.Console(true, settings.get(CONSOLE_WRITES), password);
@@ -127,6 +127,8 @@ public final class AdminKeys {
             settings.warn(
                     CONSOLE_PASSWORD_PATH,
                     "the file is empty; the console is disabled until the file contains a password");
+        } catch (FileLimit.TooLargeException e) {
+            settings.warn(CONSOLE_PASSWORD_PATH, e.getMessage() + "; the console is disabled");
         } catch (IOException | InvalidPathException e) {
             settings.warn(CONSOLE_PASSWORD_PATH, "cannot be read; the console is disabled");
         }

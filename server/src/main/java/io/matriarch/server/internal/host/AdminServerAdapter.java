@@ -8,6 +8,7 @@ import io.matriarch.core.port.StoredZnodes;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.zab.role.ObserverLink;
+import io.matriarch.keys.internal.FileLimit;
 import io.matriarch.server.admin.AskedServer;
 import io.matriarch.server.admin.ObserverLine;
 import io.matriarch.server.client.ClientPort;
@@ -33,7 +34,6 @@ import io.matriarch.wire.election.HostPort;
 import io.matriarch.wire.election.PeerState;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -94,7 +94,7 @@ final class AdminServerAdapter implements AskedServer, AskedServer.Now {
     /** Reads the file at startup, because a reconfiguration may rewrite it later. */
     private static @Nullable String textOf(Path configFile) {
         try {
-            return Secrets.shownFile(Files.readString(configFile, StandardCharsets.ISO_8859_1));
+            return Secrets.shownFile(new String(FileLimit.SETTINGS.read(configFile), StandardCharsets.ISO_8859_1));
         } catch (IOException e) {
             return null;
         }
