@@ -1,5 +1,6 @@
 package io.matriarch.server.http;
 
+import io.matriarch.storage.DataPermissions;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http.HttpContent;
@@ -85,7 +86,7 @@ final class BodyToFile implements BodyConsumer {
                     path.toAbsolutePath().getParent(), part.content().readableBytes());
             FileChannel open = file;
             if (open == null) {
-                open = FileChannel.open(
+                open = DataPermissions.open(
                         path,
                         StandardOpenOption.CREATE,
                         StandardOpenOption.TRUNCATE_EXISTING,

@@ -13,7 +13,7 @@
  *
  * Handlers run on that thread and must not block it. For slow work, return a future that another thread completes.
  *
- * <p>Source: RFC 9110 and 9112. May use: core.port, server.link, server.internal.log, Netty.
+ * <p>Source: RFC 9110 and 9112. May use: core.port, server.link, server.internal.log, storage (file permissions), Netty.
  */
 @NullMarked
 package io.matriarch.server.http;
