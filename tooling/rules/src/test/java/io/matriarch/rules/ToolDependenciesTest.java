@@ -98,6 +98,7 @@ class ToolDependenciesTest {
                 "io.matriarch.keys..",
                 "org.bouncycastle..",
                 "javax.security..",
+                "jdk.net",
                 "org.jline..",
                 "picocli..");
     }
