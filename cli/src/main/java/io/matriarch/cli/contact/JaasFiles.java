@@ -1,5 +1,6 @@
 package io.matriarch.cli.contact;
 
+import io.matriarch.keys.internal.FileLimit;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.NoSuchAlgorithmException;
@@ -40,8 +41,11 @@ final class JaasFiles extends Configuration {
 
     private static Configuration read(String origin, String file) {
         try {
+            FileLimit.SETTINGS.check(file);
             return Configuration.getInstance(
                     "JavaLoginConfig", new URIParameter(Path.of(file).toUri()));
+        } catch (FileLimit.TooLargeException e) {
+            throw new IllegalArgumentException(origin + ": " + e.getMessage(), e);
         } catch (NoSuchAlgorithmException e) {
             // The JVM's message quotes a token, which could be a password.
             throw new IllegalArgumentException(

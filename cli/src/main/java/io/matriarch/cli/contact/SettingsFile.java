@@ -17,6 +17,9 @@ import java.util.TreeMap;
  * @param lines the line on which each key starts, from 1
  */
 record SettingsFile(Map<String, String> values, Map<String, Integer> lines) {
+    /** Keeps a huge value out of the messages that quote it. */
+    private static final int MAX_SETTING_CHARS = 10_000;
+
     /** Reads a file. An error is an IllegalArgumentException that starts with {@code origin} and the line. */
     static SettingsFile read(String origin, Path file) {
         SettingsFile settings = new SettingsFile(new TreeMap<>(), new TreeMap<>());
@@ -49,6 +52,10 @@ record SettingsFile(Map<String, String> values, Map<String, Integer> lines) {
     }
 
     private void add(String origin, int line, String text) throws IOException {
+        if (text.length() > MAX_SETTING_CHARS) {
+            throw new IllegalArgumentException(origin + ", line " + line + ": the setting has " + text.length()
+                    + " characters, but the limit is " + MAX_SETTING_CHARS);
+        }
         Properties setting = new Properties();
         try {
             setting.load(new StringReader(text));

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads and validates the lines {@code group.N=a:b:c} and {@code weight.N=w} (ELECTION-5.3). */
 final class GroupLines {
+    private static final int MAX_PROBLEMS_PER_GROUP = 5;
     /** Keeps sums of weights far from overflow. */
     private static final long MAX_WEIGHT = Integer.MAX_VALUE;
 
@@ -73,7 +74,12 @@ final class GroupLines {
     private void readGroup(Setting setting) {
         Long number = numberOf(setting, "group.");
         Set<ServerId> sids = new TreeSet<>();
+        int known = problems.size();
         for (String part : setting.value().replaceFirst(":+$", "").split(":", -1)) {
+            if (problems.size() - known == MAX_PROBLEMS_PER_GROUP) {
+                isEachGroupRead = false;
+                return;
+            }
             try {
                 ServerId sid = new ServerId(Long.parseLong(part.strip()));
                 if (canJoinGroup(setting, sid)) {

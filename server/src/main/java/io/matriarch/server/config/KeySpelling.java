@@ -278,13 +278,16 @@ final class KeySpelling {
             boolean isNumbered = ConfigKeys.isMembership(family.name);
             Match best = new Match(family.name, UNRELATED);
             for (Typed stem : stems()) {
-                String suffix = key.substring(stem.key.length()).replaceAll("^[\\W_]+|\\W+$", "");
                 int cost = stem.costOf(family);
+                if (cost == UNRELATED) {
+                    continue;
+                }
+                String suffix = key.substring(stem.key.length()).replaceAll("^[\\W_]+|\\W+$", "");
                 // A family needs a suffix. Without one, only its own name is similar enough.
                 boolean isPossible = suffix.isEmpty()
                         ? family.hasEffect && cost != EXTRA_PREFIX
                         : !isNumbered || suffix.matches("\\d+");
-                if (cost == UNRELATED || !isPossible) {
+                if (!isPossible) {
                     continue;
                 }
                 cost += family.hasEffect ? (suffix.isEmpty() && cost == 0 ? MISSING_PREFIX : 0) : IGNORED_FAMILY;

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 final class NearMisses {
     private static final String UNPROTECTED = "would be ignored and leave the server unprotected; ";
     /** An assignment inside a value. A missing line break, a trailing backslash or misplaced quotes put it there. */
-    private static final Pattern ASSIGNMENT = Pattern.compile("(?<![\\w.-])([\\w.-]++)[\"']?\\s*[=:](?=\\s*(\\S*))");
+    private static final Pattern ASSIGNMENT =
+            Pattern.compile("(?<![\\w.-])([\\w.-]++)[\"']?\\s*[=:](?=\\s*(\\S{0,200}))");
     /** A key and a value separated by a non-ASCII character, such as a non-breaking space. */
     private static final Pattern GLUED = Pattern.compile("(\\p{Graph}+)\\P{ASCII}+(\\p{Graph}+)");
 

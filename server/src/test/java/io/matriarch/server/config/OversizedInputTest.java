@@ -114,6 +114,16 @@ class OversizedInputTest {
     }
 
     @Test
+    void groupOfUnknownServers_isAFewProblems() throws IOException {
+        Path file = write("group.1="
+                + IntStream.range(0, 1500).mapToObj(Integer::toString).collect(Collectors.joining(":")));
+
+        assertThat(refusalOf(file).problems())
+                .hasSizeLessThan(10)
+                .anyMatch(problem -> problem.contains("no line server.0"));
+    }
+
+    @Test
     void linesThatAScriptAppendsAtEachStart_areAccepted() throws IOException {
         Path file = write("clientPort=2181\n" + "tickTime=1000\nmyOwnKey=1\n".repeat(3000) + "tickTime=500\n");
 
