@@ -55,15 +55,37 @@ class MisplacedDataTest {
         "zk/txn/version-2/log.1,       zk,      zk,      set dataLogDir=DIR/zk/txn",
         "log/version-2/log.1,          data,    log/txn, set dataLogDir=DIR/log"
     })
-    void databaseOneLevelAwayIsAWarningBecauseItMayBeABackup(String file, String data, String log, String fix)
+    void databaseOneLevelAwayStopsTheStartUntilTheServerIsDeclaredNew(String file, String data, String log, String fix)
             throws IOException {
         write(file);
-        DryStart dry = DryStart.of(config(data, log));
-        assertThat(dry.refusal()).isNull();
-        assertThat(dry.notices())
-                .singleElement()
-                .asString()
-                .contains(dir.resolve(file).toString(), fix.replace("DIR", dir.toString()));
+        ServerConfig config = config(data, log);
+        Path marker = dir.resolve(data).resolve("initialize");
+        assertThat(DryStart.of(config).refusal())
+                .contains(dir.resolve(file).toString(), fix.replace("DIR", dir.toString()), marker.toString());
+
+        Files.createDirectories(marker.getParent());
+        Files.createFile(marker);
+        MatriarchServer.start(config).close();
+        assertThat(marker).doesNotExist();
+        DryStart again = DryStart.of(config);
+        assertThat(again.refusal()).isNull();
+        assertThat(again.notices()).isEmpty();
+    }
+
+    @Test
+    void snapshotsWithoutTheLogsOneLevelAwayAreRefused() throws IOException {
+        write("zk/version-2/snapshot.5");
+        write("zk/txn/version-2/log.1");
+        assertThat(DryStart.of(config("zk", "zk")).refusal()).contains("set dataLogDir=" + dir.resolve("zk/txn"));
+    }
+
+    @Test
+    void restoredSnapshotStartsNextToAnotherDatabase() throws IOException {
+        MatriarchServer.start(config("zk/old", "zk/old")).close();
+        write("zk/old/version-2/log.1");
+        Path restored = Files.createDirectory(dir.resolve("zk/version-2"));
+        Files.copy(dir.resolve("zk/old/version-2/snapshot.0"), restored.resolve("snapshot.0"));
+        assertThat(DryStart.of(config("zk", "zk")).refusal()).isNull();
     }
 
     @Test
@@ -89,7 +111,8 @@ class MisplacedDataTest {
     }
 
     @Test
-    void renamedVersion2AndApplicationLogsAreNoMistake() throws IOException {
+    void dataThatWasSetAsideAndApplicationLogsAreNoMistake() throws IOException {
+        write("data/removed.20260301T120000/version-2/snapshot.5");
         write("data/version-2.old/snapshot.5");
         Files.writeString(dir.resolve("data/log.1"), "INFO started");
         DryStart dry = DryStart.of(config("data", "data"));

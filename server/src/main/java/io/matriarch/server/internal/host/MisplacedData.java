@@ -18,11 +18,17 @@ import org.jspecify.annotations.Nullable;
  * Finds snapshots and transaction logs that are near a configured directory, but not in its {@code version-2}. Deviation: ZooKeeper starts
  * without such files, usually with an empty database. Files are ignored if {@code version-2} has files of the same kind.
  *
- * <p>Files in the directory itself or in {@code version-2/version-2} prevent the start. Files in the {@code version-2} of the parent or
- * of a subdirectory cause only a warning, because they may be a backup. {@code server --check} runs the same check.
+ * <p>Files in the directory itself or in {@code version-2/version-2} prevent the start. So do files in the {@code version-2} of the parent
+ * or of a subdirectory, and a disk that is not mounted. Those may be harmless, so they prevent only a directory's first use, and the file
+ * {@code initialize} overrides them. {@code server --check} runs the same check.
  */
 public final class MisplacedData {
     private static final String VERSIONED = "version-2";
+    private static final String LOCK = "matriarch.lock";
+    private static final String INITIALIZE = "initialize";
+
+    /** The prefix of the subdirectory in which {@code member remove} leaves a server's data. */
+    private static final String REMOVED = "removed.";
 
     /** Limits the search in a directory that is shared with other programs. */
     private static final int MAX_SUBDIRECTORIES = 1000;
@@ -31,13 +37,15 @@ public final class MisplacedData {
     private static final Pattern LOG = Pattern.compile("log\\.\\p{XDigit}+");
     private static final String LOG_MAGIC = "ZKLG";
 
+    private final Path dataDir;
     private final Path directory;
     private final Path versioned;
     private final String key;
     private final boolean isForLogs;
 
-    private MisplacedData(Path directory, String key, boolean isForLogs) {
-        this.directory = directory.toAbsolutePath();
+    private MisplacedData(ServerConfig config, String key, boolean isForLogs) {
+        this.dataDir = config.dataDir().toAbsolutePath();
+        this.directory = isForLogs ? config.dataLogDir().toAbsolutePath() : dataDir;
         this.versioned = this.directory.resolve(VERSIONED);
         this.key = key;
         this.isForLogs = isForLogs;
@@ -46,8 +54,8 @@ public final class MisplacedData {
     /**
      * Checks both directories without changing them.
      *
-     * @return a warning if files may be misplaced, or an empty list
-     * @throws StartupException if files are certainly misplaced, or belong to a backup
+     * @return a warning if the server has data and ignores other data, or an empty list
+     * @throws StartupException if the server would start without its data, or the files belong to a backup
      */
     public static List<String> check(ServerConfig config) {
         String objection = BackupGuard.objection(config.dataDir(), config.dataLogDir());
@@ -55,8 +63,8 @@ public final class MisplacedData {
             throw new StartupException(objection, StopReason.EXIT_DATA_DIRECTORY);
         }
         boolean isShared = config.dataLogDir().equals(config.dataDir());
-        MisplacedData snapshots = new MisplacedData(config.dataDir(), "dataDir", false);
-        MisplacedData logs = new MisplacedData(config.dataLogDir(), isShared ? "dataDir" : "dataLogDir", true);
+        MisplacedData snapshots = new MisplacedData(config, "dataDir", false);
+        MisplacedData logs = new MisplacedData(config, isShared ? "dataDir" : "dataLogDir", true);
         String ofSnapshots = snapshots.check();
         String ofLogs = logs.check();
         // If there are two warnings, they usually have one cause.
@@ -82,19 +90,46 @@ public final class MisplacedData {
                     "move the data files from " + stray.getParent() + " into " + versioned
                             + ", or elsewhere if they are not this server's data");
         }
-        return checkNeighbors();
-    }
-
-    /** Only warns, because a database in the parent or in a subdirectory may be a backup or belong to another server. */
-    private @Nullable String checkNeighbors() {
-        for (Path neighbor : neighbors()) {
-            Path file = fileIn(neighbor.resolve(VERSIONED));
-            if (file != null) {
-                return missing(file) + "; if that file is this server's data, stop the server and set "
-                        + (isForLogs ? "dataLogDir" : key) + "=" + neighbor;
-            }
+        if (isFirstUse()) {
+            checkNeighbors();
+            checkMount();
         }
         return null;
+    }
+
+    /** Whether no server has used the directory yet, and no operator has declared the server new. */
+    private boolean isFirstUse() {
+        return !Files.exists(directory.resolve(LOCK))
+                && !Files.exists(directory.resolve(INITIALIZE))
+                && !Files.exists(dataDir.resolve(INITIALIZE));
+    }
+
+    private void checkNeighbors() {
+        boolean hasSnapshots = fileIn(dataDir.resolve(VERSIONED), SNAPSHOT) != null;
+        for (Path neighbor : neighbors()) {
+            Path file = fileIn(neighbor.resolve(VERSIONED));
+            // A restored server has snapshots and no log. Logs that have snapshots of their own do not belong to it.
+            if (file != null && !(hasSnapshots && fileIn(neighbor.resolve(VERSIONED), SNAPSHOT) != null)) {
+                throw refusal(
+                        file,
+                        "if that file is this server's data, set " + (isForLogs ? "dataLogDir" : key) + "=" + neighbor
+                                + ". " + howToStartAnyway());
+            }
+        }
+    }
+
+    private void checkMount() {
+        Path mount = Files.exists(versioned) ? null : MountTables.SYSTEM.unmountedAbove(directory);
+        if (mount != null) {
+            throw new StartupException(
+                    "there is no " + versioned + ", and /etc/fstab lists a file system at " + mount
+                            + " that is not mounted; mount it. " + howToStartAnyway(),
+                    StopReason.EXIT_DATA_DIRECTORY);
+        }
+    }
+
+    private String howToStartAnyway() {
+        return "To start without it, create the empty file " + dataDir.resolve(INITIALIZE);
     }
 
     private StartupException refusal(Path file, String fix) {
@@ -119,7 +154,10 @@ public final class MisplacedData {
     private List<Path> neighbors() {
         List<Path> found = new ArrayList<>();
         try (Stream<Path> entries = Files.list(directory)) {
-            entries.limit(MAX_SUBDIRECTORIES).sorted().forEach(found::add);
+            entries.limit(MAX_SUBDIRECTORIES)
+                    .filter(entry -> !entry.getFileName().toString().startsWith(REMOVED))
+                    .sorted()
+                    .forEach(found::add);
         } catch (IOException | UncheckedIOException unreadable) {
             // A directory that does not exist yet has only a parent.
         }
@@ -132,19 +170,22 @@ public final class MisplacedData {
 
     /** Returns any data file of the wanted kind, or null if there is none or {@code place} cannot be listed. */
     private @Nullable Path fileIn(Path place) {
+        return fileIn(place, isForLogs ? LOG : SNAPSHOT);
+    }
+
+    private @Nullable Path fileIn(Path place, Pattern name) {
         try (Stream<Path> entries = Files.list(place)) {
-            return entries.filter(this::isDataFile).findAny().orElse(null);
+            return entries.filter(file -> isDataFile(file, name)).findAny().orElse(null);
         } catch (IOException | UncheckedIOException unreadable) {
             return null;
         }
     }
 
-    private boolean isDataFile(Path file) {
-        Pattern name = isForLogs ? LOG : SNAPSHOT;
+    private boolean isDataFile(Path file, Pattern name) {
         if (!name.matcher(file.getFileName().toString()).matches() || !Files.isRegularFile(file)) {
             return false;
         }
-        return !isForLogs || versioned.equals(file.getParent()) || hasLogHeader(file);
+        return name.equals(SNAPSHOT) || versioned.equals(file.getParent()) || hasLogHeader(file);
     }
 
     /** Distinguishes a transaction log from a rotated text log, which can also be named {@code log.1}. */
