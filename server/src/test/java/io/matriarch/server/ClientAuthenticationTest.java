@@ -18,7 +18,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
 import javax.security.auth.login.AppConfigurationEntry;
@@ -31,6 +33,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests JAAS reloading and the authentication counters on a running server, with ZooKeeper's client. */
 @Timeout(60)
@@ -64,6 +68,30 @@ class ClientAuthenticationTest {
         await().until(() -> query("peer").contains("jaas.conf"));
         assertThat(login("new")).isEqualTo(KeeperState.SaslAuthenticated);
         assertThat(login("old")).isEqualTo(KeeperState.SaslAuthenticated);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"user_bob=his", "user_bob=his user_ann=new", "user_bob=his user_ann=next alternate_ann=new"})
+    void withdrawnPassword_closesOnlyTheConnectionsThatUsedIt(String users) throws Exception {
+        start(REQUIRED, "user_ann=old user_bob=former alternate_bob=his");
+        BlockingQueue<KeeperState> ofAnn = new LinkedBlockingQueue<>();
+        BlockingQueue<KeeperState> ofBob = new LinkedBlockingQueue<>();
+        ZooKeeper bob = connect("bob", "his", ofBob);
+        assertThat(ofBob.take()).isEqualTo(KeeperState.SaslAuthenticated);
+        ZooKeeper ann = connect("ann", "old", ofAnn);
+        try {
+            assertThat(ofAnn.take()).isEqualTo(KeeperState.SaslAuthenticated);
+
+            writeUsers(users);
+
+            assertThat(ofAnn.poll(15, TimeUnit.SECONDS)).isEqualTo(KeeperState.Disconnected);
+            assertThat(bob.exists("/", false)).isNotNull();
+            assertThat(ofBob).isEmpty();
+        } finally {
+            ann.close();
+            bob.close();
+        }
     }
 
     @Test
@@ -136,7 +164,11 @@ class ClientAuthenticationTest {
     }
 
     private void start(String lines) throws Exception {
-        writeUsers("user_ann=old");
+        start(lines, "user_ann=old");
+    }
+
+    private void start(String lines, String users) throws Exception {
+        writeUsers(users);
         Path file = Files.writeString(
                 dir.resolve("zoo.cfg"),
                 "dataDir=" + dir + "\nclientPort=0\nclientPortAddress=127.0.0.1\n"
@@ -156,6 +188,17 @@ class ClientAuthenticationTest {
     }
 
     private KeeperState login(String password) throws Exception {
+        BlockingQueue<KeeperState> states = new LinkedBlockingQueue<>();
+        ZooKeeper client = connect("ann", password, states);
+        try {
+            return states.take();
+        } finally {
+            client.close();
+        }
+    }
+
+    /** Connects a client that reports each of its states except SyncConnected. */
+    private ZooKeeper connect(String user, String password, BlockingQueue<KeeperState> states) throws IOException {
         Configuration.setConfiguration(new Configuration() {
             @Override
             public AppConfigurationEntry[] getAppConfigurationEntry(String name) {
@@ -163,26 +206,20 @@ class ClientAuthenticationTest {
                     new AppConfigurationEntry(
                             CLASSES + "DigestLoginModule",
                             AppConfigurationEntry.LoginModuleControlFlag.REQUIRED,
-                            Map.of("username", "ann", "password", password))
+                            Map.of("username", user, "password", password))
                 };
             }
         });
         ZKClientConfig settings = new ZKClientConfig();
         settings.setProperty(FIPS_MODE, "false");
-        CompletableFuture<KeeperState> outcome = new CompletableFuture<>();
-        ZooKeeper client = new ZooKeeper(
+        return new ZooKeeper(
                 "127.0.0.1:" + server.clientPort(),
                 20_000,
                 event -> {
                     if (event.getState() != KeeperState.SyncConnected) {
-                        outcome.complete(event.getState());
+                        states.add(event.getState());
                     }
                 },
                 settings);
-        try {
-            return outcome.get();
-        } finally {
-            client.close();
-        }
     }
 }

@@ -290,6 +290,14 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
         }
     }
 
+    /** Closes the connection if its SASL password is no longer valid. The client can log in again, and keeps its session. */
+    void closeIfPasswordWithdrawn() {
+        String user = phase == Phase.FRAMES ? port.proofs().withdrawnUser(requiredId()) : null;
+        if (user != null) {
+            fail("its password for user " + user + " was removed from the JAAS file");
+        }
+    }
+
     /** Closes the connection to free its memory. */
     void evict(String reason) {
         port.report(

@@ -403,9 +403,12 @@ public final class ClientPort {
         connections.uncount(link);
     }
 
-    /** Closes connections that have stopped reading or have sent no handshake in time. */
+    /** Closes connections that have stopped reading, have sent no handshake in time, or rely on a password that was removed. */
     void closeStalled(long nowNanos) {
-        connections.copy().forEach(link -> link.closeIfStalled(nowNanos));
+        for (ClientLink link : connections.copy()) {
+            link.closeIfStalled(nowNanos);
+            link.closeIfPasswordWithdrawn();
+        }
         closingOutput.enforce(nowNanos);
     }
 

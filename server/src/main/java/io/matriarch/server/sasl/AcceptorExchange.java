@@ -1,5 +1,6 @@
 package io.matriarch.server.sasl;
 
+import io.matriarch.server.config.QuorumSasl;
 import java.util.Objects;
 import javax.security.auth.Subject;
 import javax.security.sasl.AuthorizeCallback;
@@ -19,6 +20,7 @@ final class AcceptorExchange implements SaslExchange {
     static final class Claim {
         private volatile String user = "";
         private volatile byte[] token = new byte[0];
+        private volatile QuorumSasl.@Nullable Password password;
 
         /** Returns the token that the mechanism is evaluating. */
         byte[] token() {
@@ -27,6 +29,11 @@ final class AcceptorExchange implements SaslExchange {
 
         void by(String name) {
             user = name;
+        }
+
+        /** Records the password against which the mechanism verifies the token. */
+        void verifiedWith(QuorumSasl.Password expected) {
+            password = expected;
         }
 
         String user() {
@@ -80,6 +87,11 @@ final class AcceptorExchange implements SaslExchange {
     /** Returns the authorized id. Valid only after the exchange is complete. */
     String authorizedId() {
         return Objects.requireNonNull(server).getAuthorizationID();
+    }
+
+    /** Returns the password that the other side had to know, or null if the mechanism has looked up none. */
+    QuorumSasl.@Nullable Password password() {
+        return claim.password;
     }
 
     @Override

@@ -26,12 +26,22 @@ final class ClientLogins {
 
     /** Creates the exchange for one client. */
     AcceptorExchange dialogue() {
-        QuorumSasl.Acceptor acceptor = config.reloadable() == null
-                ? config.acceptor()
-                : config.reloadable().current();
-        return acceptor instanceof QuorumSasl.Passwords known
+        return current() instanceof QuorumSasl.Passwords known
                 ? Digest.acceptor(SERVICE, known, this::authorize)
                 : Kerberos.acceptor(Objects.requireNonNull(keys), this::authorize);
+    }
+
+    /** Whether a new login with this password would succeed. */
+    boolean accepts(QuorumSasl.Password used) {
+        return current() instanceof QuorumSasl.Passwords known
+                && (used.password().equals(known.byUser().get(used.user()))
+                        || used.password().equals(known.alternatesByUser().get(used.user())));
+    }
+
+    private QuorumSasl.Acceptor current() {
+        return config.reloadable() == null
+                ? config.acceptor()
+                : config.reloadable().current();
     }
 
     /**

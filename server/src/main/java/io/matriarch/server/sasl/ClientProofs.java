@@ -104,6 +104,13 @@ public final class ClientProofs {
         }
     }
 
+    /** Returns the user of a client whose password a reload of the JAAS file has removed, or else null. */
+    @Internal
+    public @Nullable String withdrawnUser(LinkId link) {
+        ClientSaslSession exchange = exchanges.get(link);
+        return exchange == null ? null : exchange.withdrawnUser();
+    }
+
     /** Releases the state of a client that has disconnected. */
     public void ended(LinkId link) {
         Runnable task = tasks.remove(link);

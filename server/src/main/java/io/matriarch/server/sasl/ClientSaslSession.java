@@ -1,9 +1,11 @@
 package io.matriarch.server.sasl;
 
+import io.matriarch.server.config.QuorumSasl;
 import io.matriarch.wire.Id;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 import javax.security.sasl.SaslException;
+import org.jspecify.annotations.Nullable;
 
 /** The SASL state of one client, from its first token until its connection closes. */
 final class ClientSaslSession {
@@ -39,6 +41,13 @@ final class ClientSaslSession {
         } finally {
             mechanismLock.unlock();
         }
+    }
+
+    /** Returns the client's user name if its password is no longer in the JAAS file, or else null. */
+    @Nullable
+    String withdrawnUser() {
+        QuorumSasl.Password used = dialogue.password();
+        return used == null || logins.accepts(used) ? null : used.user();
     }
 
     /** Disposes of the mechanism. If it is currently evaluating a token, it is left to the garbage collector. */

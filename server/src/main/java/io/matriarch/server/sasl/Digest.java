@@ -83,7 +83,11 @@ final class Digest {
             if (callback instanceof NameCallback name) {
                 claim.by("user " + name.getDefaultName());
                 name.setName(name.getDefaultName());
-                givePassword(callbacks, passwordOf(name.getDefaultName(), known, claim.token()));
+                String password = passwordOf(name.getDefaultName(), known, claim.token());
+                if (password != null) {
+                    claim.verifiedWith(new QuorumSasl.Password(name.getDefaultName(), password));
+                    givePassword(callbacks, password);
+                }
             } else if (callback instanceof RealmCallback realm) {
                 realm.setText(realm.getDefaultText());
             } else if (callback instanceof AuthorizeCallback authorize) {
@@ -111,9 +115,9 @@ final class Digest {
         return why;
     }
 
-    private static void givePassword(Callback[] callbacks, @Nullable String known) {
+    private static void givePassword(Callback[] callbacks, String known) {
         for (Callback callback : callbacks) {
-            if (callback instanceof PasswordCallback password && known != null) {
+            if (callback instanceof PasswordCallback password) {
                 password.setPassword(known.toCharArray());
             }
         }
