@@ -30,6 +30,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -40,6 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @VerifyTier
 class CertificateAccessTest {
     private static final String MEMBERS_ONLY = "matriarch.quorum.membersOnly=true\n";
+    private static final String VERIFIED = "ssl.quorum.clientHostnameVerification=true\n";
 
     @TempDir
     Path directory;
@@ -48,6 +51,7 @@ class CertificateAccessTest {
     private final List<MatriarchServer> servers = new ArrayList<>();
     private final List<String> log = new CopyOnWriteArrayList<>();
     private final List<String> addresses = new ArrayList<>();
+    private String host = "127.0.0.1";
     private String members = "";
 
     @BeforeEach
@@ -79,7 +83,40 @@ class CertificateAccessTest {
     }
 
     @Test
-    void anExistingEnsembleKeepsWorkingAndReportsTheHole() throws Exception {
+    @EnabledOnOs(OS.LINUX) // for a second loopback address
+    void byDefault_anApplicationCannotJoinFromItsOwnHost() throws Exception {
+        store("shop", ca.issue("shop", 100, Extension.alternativeNames("ip:127.0.0.2")));
+        start(2, VERIFIED + "matriarch.quorum.backupSubjects=CN=backup, O=Example");
+
+        assertThat(backUp("shop", "--bind", "127.0.0.2").exitCode).isNotZero();
+        await().until(() -> isLogged("CN=shop", "127.0.0.2", "matriarch.quorum.backupSubjects"));
+        backUp("backup", "--bind", "127.0.0.2").expect(0);
+        backUp("server", "--bind", "127.0.0.2").expect(0);
+        assertThat(run("shop", "ensemble status").expect(0)).doesNotContain("membersOnly");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void byDefault_aCertificateThatOnlyServersTrustJoinsFromAnyHost() throws Exception {
+        TestIdentity peers = TestIdentity.root("peers");
+        Path trusted = Files.writeString(directory.resolve("peers.pem"), ca.certificatePem() + peers.certificatePem());
+        store("observer", peers.issue("observer", 100, Extension.alternativeNames("ip:127.0.0.2")));
+        start(2, VERIFIED + "ssl.quorum.trustStore.location=" + trusted);
+
+        backUp("observer", "--bind", "127.0.0.2").expect(0);
+    }
+
+    @Test
+    void byDefault_membersWhoseCertificatesMatchOnlyThroughDnsJoin() throws Exception {
+        store("server", ca.issue("server", 100, Extension.alternativeNames("ip:127.0.0.1")));
+        host = "localhost";
+        start(2, VERIFIED);
+
+        assertThat(isLogged("refused a server")).isFalse();
+    }
+
+    @Test
+    void withoutHostVerification_theHoleIsReported() throws Exception {
         start(3, "");
 
         backUp("shop").expect(0);
@@ -180,7 +217,7 @@ class CertificateAccessTest {
 
     private void chooseMembers(int count) {
         members = IntStream.rangeClosed(1, count)
-                .mapToObj(id -> "server.%d=127.0.0.1:%d:%d\n".formatted(id, FreePorts.next(), FreePorts.next()))
+                .mapToObj(id -> "server.%d=%s:%d:%d\n".formatted(id, host, FreePorts.next(), FreePorts.next()))
                 .collect(Collectors.joining("", "sslQuorum=true\n", ""));
     }
 
@@ -223,14 +260,12 @@ class CertificateAccessTest {
         }
     }
 
-    private Outcome backUp(String name) throws IOException {
+    private Outcome backUp(String name, String... options) throws IOException {
         Path zooCfg = Files.writeString(directory.resolve(name + ".cfg"), members + stores("ssl.quorum.", name));
-        return execute(List.of(
-                "backup",
-                "--config",
-                zooCfg.toString(),
-                "--to",
-                directory.resolve(name + "-copy").toString()));
+        List<String> words = new ArrayList<>(List.of("backup", "--config", zooCfg.toString()));
+        words.addAll(List.of("--to", directory.resolve(name + "-copy").toString()));
+        words.addAll(List.of(options));
+        return execute(words);
     }
 
     private Outcome run(String name, String command, String... arguments) throws IOException {

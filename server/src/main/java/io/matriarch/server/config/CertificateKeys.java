@@ -27,18 +27,17 @@ public final class CertificateKeys {
     static final Section SERVERS = new Section("TLS and SASL between servers", Feature.ENSEMBLE);
     public static final Key<Boolean> MEMBERS_ONLY = SERVERS.bool("matriarch.quorum.membersOnly", false)
             .protectiveIf(true)
-            .doc("If true, a certificate [may join](security.md#who-may-join) only if it names a member's host"
-                    + " or has a listed subject.")
+            .doc(
+                    "If true, a certificate [may join](security.md#who-may-join) only if it names a member's host"
+                            + " or has a listed subject. Otherwise that applies only to certificates that the client port trusts.")
             .explain("only members and backup subjects may join", "servers that are not members may join as observers");
     static final Key<String> ALLOWED_SUBJECTS = SERVERS.text("matriarch.quorum.allowedSubjects", "")
-            .doc("With `membersOnly`, certificates with these subjects count as members."
-                    + " Separate them with semicolons.")
-            .explain("with matriarch.quorum.membersOnly, certificates with these subjects count as members");
+            .doc("Certificates with these subjects count as members." + " Separate them with semicolons.")
+            .explain("certificates with these subjects count as members");
     static final Key<String> BACKUP_SUBJECTS = SERVERS.text("matriarch.quorum.backupSubjects", "")
-            .doc(
-                    "With `membersOnly`, certificates with these subjects may copy all data from any host, but cannot vote or write."
-                            + " Separate them with semicolons.")
-            .explain("with matriarch.quorum.membersOnly, certificates with these subjects may only copy the data");
+            .doc("Certificates with these subjects may copy all data from any host, but cannot vote or write."
+                    + " Separate them with semicolons.")
+            .explain("certificates with these subjects may only copy the data");
 
     private CertificateKeys() {}
 
@@ -77,13 +76,7 @@ public final class CertificateKeys {
 
     private static List<X500Principal> checked(Settings settings, Key<String> key) {
         try {
-            List<X500Principal> subjects = parse(settings.get(key));
-            if (!subjects.isEmpty() && !settings.get(MEMBERS_ONLY)) {
-                settings.warn(
-                        key,
-                        "has no effect, and any trusted certificate can join; set matriarch.quorum.membersOnly=true");
-            }
-            return subjects;
+            return parse(settings.get(key));
         } catch (IllegalArgumentException e) {
             settings.add(key, "must list subjects separated by semicolons, such as CN=backup,O=Example;CN=ops");
             return List.of();

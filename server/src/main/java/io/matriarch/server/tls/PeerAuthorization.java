@@ -7,14 +7,18 @@ import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.internal.Internal;
 import io.matriarch.server.link.AddressBook;
 import io.matriarch.server.link.Gate;
+import io.matriarch.server.link.NameLookup;
 import io.matriarch.server.link.PeerCertificate;
 import io.matriarch.server.link.RepeatedWarnings;
 import io.matriarch.wire.election.HostPort;
 import io.netty.channel.Channel;
 import io.netty.util.AttributeKey;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import javax.security.auth.x500.X500Principal;
 import org.jspecify.annotations.Nullable;
 
@@ -22,39 +26,68 @@ import org.jspecify.annotations.Nullable;
  * Admits only members and named identities to the ports between servers. A trusted certificate is not enough, because the same CA often
  * issues those of applications, and an observer receives all data regardless of ACLs. Call its methods only on the core thread.
  *
- * <p>Without {@code membersOnly} or required SASL, {@code server --check}, {@code adopt} and {@code ensemble status} print a note that
- * does not change their exit codes. The leader always logs the address and subject of a learner without a member's id.
+ * <p>The rule applies to each certificate that the client port trusts too, and with {@code membersOnly} to all. If it applies to none,
+ * {@code server --check}, {@code adopt} and {@code ensemble status} print a note that does not change their exit codes. The leader always
+ * logs the address and subject of a learner without a member's id.
  */
 @Internal
 public final class PeerAuthorization implements Gate {
     private static final AttributeKey<Boolean> BACKUP = AttributeKey.valueOf(PeerAuthorization.class, "backup");
 
     private final PeerTls tls;
+    private final boolean isMembersOnly;
+    /** The context whose trust store identifies the certificates of applications, or null if they cannot be recognized. */
+    private final @Nullable TlsContext applications;
+
     private final List<X500Principal> allowed;
     private final List<X500Principal> backups;
     private final AddressBook book;
+    private final NameLookup lookup;
     private final RepeatedWarnings warnings;
 
-    private PeerAuthorization(PeerTls tls, ServerConfig config, AddressBook book, RepeatedWarnings warnings) {
+    /**
+     * Creates the gate that follows {@code tls}.
+     *
+     * @param clients the keys of the client port, or null if it has no TLS
+     */
+    public PeerAuthorization(
+            PeerTls tls,
+            ServerConfig config,
+            @Nullable TlsContext clients,
+            AddressBook book,
+            NameLookup lookup,
+            RepeatedWarnings warnings) {
         this.tls = tls;
+        this.isMembersOnly = config.get(CertificateKeys.MEMBERS_ONLY);
+        this.applications = reliesOnCertificates(config) && recognizesApplications(config) ? clients : null;
         this.allowed = CertificateKeys.allowedSubjects(config);
         this.backups = CertificateKeys.backupSubjects(config);
         this.book = book;
+        this.lookup = lookup;
         this.warnings = warnings;
     }
 
-    /** Returns {@code tls}, followed by the authorization if that is enabled. */
-    public static Gate after(PeerTls tls, ServerConfig config, AddressBook book, RepeatedWarnings warnings) {
-        return config.get(CertificateKeys.MEMBERS_ONLY) ? new PeerAuthorization(tls, config, book, warnings) : tls;
+    /** Whether a server needs a certificate to join, and nothing else. */
+    private static boolean reliesOnCertificates(ServerConfig config) {
+        return !config.isStandalone()
+                && config.quorumTls()
+                        .filter(tls -> !tls.isUnified() && tls.clientAuth() == QuorumTls.ClientAuth.NEED)
+                        .isPresent()
+                && config.quorumSasl().filter(QuorumSasl::requires).isEmpty();
+    }
+
+    /** Without host name verification, a member's certificate need not name its host, and so looks like an application's. */
+    private static boolean recognizesApplications(ServerConfig config) {
+        return config.quorumTls().filter(QuorumTls::verifiesClients).isPresent()
+                && config.clientTls()
+                        .filter(tls -> tls.keys().clientAuth() != QuorumTls.ClientAuth.NONE)
+                        .isPresent();
     }
 
     /** Returns the advice for an ensemble that any trusted certificate can join; otherwise an empty list. */
     public static List<String> advisories(ServerConfig config) {
-        boolean isOpen = !config.isStandalone()
-                && config.quorumTls()
-                        .filter(tls -> !tls.isUnified() && tls.clientAuth() == QuorumTls.ClientAuth.NEED)
-                        .isPresent()
-                && config.quorumSasl().filter(QuorumSasl::requires).isEmpty()
+        boolean isOpen = reliesOnCertificates(config)
+                && !recognizesApplications(config)
                 && !config.get(CertificateKeys.MEMBERS_ONLY);
         boolean isSeparate = !config.quorumTls()
                 .map(QuorumTls::trustStore)
@@ -75,7 +108,7 @@ public final class PeerAuthorization implements Gate {
     /** Guards the election port, which backups may not use. */
     @Override
     public void accepted(Channel channel, Passage passage) {
-        tls.accepted(channel, authorizing(channel, passage, this::whyNotMember));
+        tls.accepted(channel, authorizing(channel, passage, certificate -> whyNotMember(channel, certificate)));
     }
 
     /** Guards the ports for learners. */
@@ -105,7 +138,9 @@ public final class PeerAuthorization implements Gate {
             @SuppressWarnings("FutureReturnValueIgnored") // the result of closing a rejected connection does not matter
             public void ready() {
                 X509Certificate certificate = PeerCertificate.of(channel);
-                String objection = certificate == null ? "it presented no certificate" : rule.objection(certificate);
+                String objection = certificate != null
+                        ? rule.objection(certificate)
+                        : isMembersOnly ? "it presented no certificate" : null;
                 if (objection == null) {
                     passage.ready();
                     return;
@@ -129,7 +164,7 @@ public final class PeerAuthorization implements Gate {
 
     private @Nullable String admitLearner(Channel channel, X509Certificate certificate) {
         if (!hasBackupSubject(certificate)) {
-            return whyNotMember(certificate);
+            return whyNotMember(channel, certificate);
         }
         channel.attr(BACKUP).set(true);
         return null;
@@ -148,16 +183,31 @@ public final class PeerAuthorization implements Gate {
                 || allowed.contains(new X500Principal(PeerCertificate.identity(certificate)));
     }
 
-    private @Nullable String whyNotMember(X509Certificate certificate) {
+    private @Nullable String whyNotMember(Channel channel, X509Certificate certificate) {
         if (hasBackupSubject(certificate)) {
             return whyNotServer(certificate);
         }
         CertificateNames names = CertificateNames.of(certificate);
-        String subject = PeerCertificate.identity(certificate);
-        return namesMember(certificate, book.hosts(), allowed)
+        boolean isAdmitted = namesMember(certificate, book.hosts(), allowed)
+                || (!isMembersOnly && (!isOfApplication(channel) || matchesMemberAddress(channel, names)));
+        return isAdmitted
                 ? null
-                : "its certificate " + subject + " is for " + names
+                : "its certificate " + PeerCertificate.identity(certificate) + " is for " + names
                         + ", which is not the host of a server line; add a server to the configuration or to"
                         + " matriarch.quorum.allowedSubjects, and a backup to matriarch.quorum.backupSubjects";
+    }
+
+    private boolean isOfApplication(Channel channel) {
+        return applications != null
+                && CallerCertificates.isTrusted(applications.material(), PeerCertificate.chainOf(channel));
+    }
+
+    /** Whether the certificate, whose host is verified, names a member's address or comes from one. */
+    private boolean matchesMemberAddress(Channel channel, CertificateNames names) {
+        InetAddress remote = ((InetSocketAddress) channel.remoteAddress()).getAddress();
+        return book.hosts().stream()
+                .map(lookup::knownAddress)
+                .filter(Objects::nonNull)
+                .anyMatch(address -> address.equals(remote) || names.include(address.getHostAddress()));
     }
 }

@@ -183,7 +183,9 @@ public final class ServerHost implements CoreLoop.Owner {
                 : new PeerTls(
                         keys.servers(), transport.loop(), book, names, peerWarnings, config.openingTimeoutMillis());
         this.gates = new PeerGates(
-                peerTls == null ? Gate.OPEN : PeerAuthorization.after(peerTls, config, book, peerWarnings),
+                peerTls == null
+                        ? Gate.OPEN
+                        : new PeerAuthorization(peerTls, config, keys.clients(), book, names, peerWarnings),
                 config.quorumSasl()
                         .<Gate>map(sasl ->
                                 new PeerSasl(sasl, peerWarnings, config.openingTimeoutMillis(), book, transport.loop()))
