@@ -33,6 +33,7 @@ import io.matriarch.server.link.Route;
 import io.matriarch.server.metrics.ProcessInfo;
 import io.matriarch.server.metrics.StartupMetrics;
 import io.matriarch.storage.ConfigurationFiles;
+import io.matriarch.storage.DataPermissions;
 import io.matriarch.storage.FileSystem;
 import io.matriarch.storage.InheritedOwner;
 import io.matriarch.storage.RealFileSystem;
@@ -43,6 +44,8 @@ import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.HostPort;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -135,6 +138,9 @@ public final class MatriarchServer implements AutoCloseable {
         }
         FileSystem volume = new TolerantFileSystem(disk, warning -> LOG.warn("server {}: {}", config.self(), warning));
         DirectoryLocks locks = DirectoryLocks.takeOn(volume, config.dataDir(), config.dataLogDir());
+        for (Path directory : new TreeSet<>(List.of(config.dataDir(), config.dataLogDir()))) {
+            DataPermissions.restrictExisting(directory, warning -> LOG.warn("server {}: {}", config.self(), warning));
+        }
         AuditLog audit = new AuditLog(config.isAudited(), traces);
         HttpPorts ports = HttpPorts.open(config, keys);
         try {

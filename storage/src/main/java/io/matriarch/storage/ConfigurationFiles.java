@@ -123,11 +123,11 @@ public final class ConfigurationFiles {
         // After a repeated recovery, the first copy is still the one with the former members.
         if (!files.exists(configFile + FORMER) || !rewritten.equals(before)) {
             keepEarlierCopy(before);
-            replace(configFile + FORMER, before, true);
+            replace(configFile + FORMER, before);
         }
         files.delete(configFile + DYNAMIC + NEXT);
         files.forceDirectory(directory);
-        replace(configFile, rewritten, true);
+        replace(configFile, rewritten);
         return configFile + FORMER;
     }
 
@@ -149,7 +149,7 @@ public final class ConfigurationFiles {
     void store(Configuration committed, Configuration lastSeen) throws IOException {
         boolean isPending = lastSeen.version() > committed.version();
         if (isPending) {
-            put(configFile + DYNAMIC + NEXT, Bytes.utf8(lastSeen.text()), false);
+            put(configFile + DYNAMIC + NEXT, Bytes.utf8(lastSeen.text()));
         }
         boolean isNew = committed.version() > 0 && committed.version() != writtenVersion;
         if (isNew) {
@@ -179,10 +179,10 @@ public final class ConfigurationFiles {
         boolean listensOnAll = listensOnAll(zooCfg);
         String members = dynamicText(committed) + (ownLine == null ? "" : "\n" + TO_JOIN + "\n" + ownLine);
         if (!files.exists(dynamicFile) || !content(dynamicFile).equals(Bytes.utf8(members))) {
-            put(dynamicFile, Bytes.utf8(members), false);
+            put(dynamicFile, Bytes.utf8(members));
         }
         if (zooCfg.hasMembers()) {
-            put(configFile + BACKUP, before, true);
+            put(configFile + BACKUP, before);
         }
         Member own = committed.member(self);
         boolean holdsClientPort = own != null && own.client() != null;
@@ -191,7 +191,7 @@ public final class ConfigurationFiles {
         Bytes after = Bytes.wrap(StaticConfigFile.escaped(text).getBytes(StandardCharsets.ISO_8859_1));
         if (!after.equals(before)) {
             files.forceDirectory(directory);
-            put(configFile, after, true);
+            put(configFile, after);
         }
     }
 
@@ -291,23 +291,20 @@ public final class ConfigurationFiles {
     }
 
     /** Like {@link #put}, but durable on return. */
-    private void replace(String path, Bytes content, boolean isCopy) throws IOException {
-        put(path, content, isCopy);
+    private void replace(String path, Bytes content) throws IOException {
+        put(path, content);
         files.forceDirectory(directory);
     }
 
     /**
      * Replaces a file atomically. The change is durable after the next fsync of the directory.
-     *
-     * @param isCopy whether the content comes from zoo.cfg, in which case the file gets the permissions of zoo.cfg
+     * The file gets the permissions of zoo.cfg, because the same users need to read it.
      */
-    private void put(String path, Bytes content, boolean isCopy) throws IOException {
+    private void put(String path, Bytes content) throws IOException {
         try (FileSystem.WritableFile tmp = files.openForWriting(path + TMP)) {
             tmp.truncate(0);
             // Set the permissions before writing, because the content may include passwords.
-            if (isCopy) {
-                files.copyPermissions(configFile, path + TMP);
-            }
+            files.copyPermissions(configFile, path + TMP);
             tmp.write(0, ByteBuffer.wrap(content.array(), content.offset(), content.length()));
             tmp.force();
         }

@@ -163,6 +163,7 @@ final class ConfigReader {
         builder.preAllocBytes(1024L * settings.parsed(DataKeys.PRE_ALLOC_SIZE));
         builder.storage(DataKeys.storage(settings));
         DataKeys.checkAutocreate(settings);
+        RelativeDirectories.check(settings);
         builder.replication(SyncKeys.replication(settings));
     }
 

@@ -30,6 +30,10 @@ public final class DataKeys {
             .doc("This directory contains the transaction logs. A dedicated disk is the most effective way to make"
                     + " writes faster.")
             .explain(Effect.LOG_DIRECTORY);
+    static final Key<Optional<Path>> WORKING_DIRECTORY = SECTION.path("matriarch.workingDirectory", PathSyntax.FILE)
+            .doc("A relative `dataDir` or `dataLogDir` must already contain the server's files, unless the server is"
+                    + " started in this directory. The path is relative to the directory of `zoo.cfg`.")
+            .explain("a relative data directory is created only if the server is started there");
     static final Key<Boolean> CREATE_DIRECTORIES = SECTION.boolOrFalse("datadir.autocreate", true)
             .doc("If false, the server refuses to start when `version-2` is missing, for example because its disk"
                     + " is not mounted.")
