@@ -8,6 +8,7 @@ import io.matriarch.server.rehearsal.ElectionWarmUp;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -20,6 +21,8 @@ public final class ServerProcess {
 
     /** The environment variable that names a file to create once the server accepts connections. Start scripts wait for that file. */
     private static final String STARTED_FILE = "MATRIARCH_STARTED";
+
+    private static final Duration MAX_WARM_UP_DELAY = Duration.ofMinutes(1);
 
     private ServerProcess() {}
 
@@ -59,9 +62,19 @@ public final class ServerProcess {
         closeWithProcess(server);
         createStartedFile(System.getenv(STARTED_FILE));
         if (!config.isStandalone()) {
-            ElectionWarmUp.begin();
+            warmUpAfterJoining(server);
         }
         return server.awaitHalt();
+    }
+
+    /** The warm-up would otherwise take CPU time from the transfer of a large tree. */
+    private static void warmUpAfterJoining(MatriarchServer server) {
+        try {
+            server.awaitServing(MAX_WARM_UP_DELAY);
+            ElectionWarmUp.begin();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private static int fail(String outcome, int exitCode, String cause) {
