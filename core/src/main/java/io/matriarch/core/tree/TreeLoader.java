@@ -129,7 +129,7 @@ final class TreeLoader {
             throw new MalformedException("snapshot has znode " + path + " without its parent");
         }
         int unmixed = PathIndex.unmixed(at.parentHash, path, end, path.length());
-        Znode node = node(at.parent, ZnodeContent.of(path, end + 1, record.data()), record);
+        Znode node = node(at.parent, ZnodeContent.adopt(path, end + 1, record.data()), record);
         loaded.add(node, PathIndex.mixed(unmixed));
         tree.link(node, path);
         at.last = node;

@@ -44,6 +44,20 @@ final class ZnodeContent {
         return content;
     }
 
+    /** Like {@link #of}, but returns the array of {@code data} if it already has that content, as in a decoded snapshot. */
+    static byte[] adopt(String path, int nameStart, @Nullable Bytes data) {
+        if (data != null && data.offset() > 0) {
+            byte[] array = data.array();
+            if (!isLong(array)
+                    && dataStart(array) == data.offset()
+                    && dataLength(array) == data.length()
+                    && isNameIn(array, path, nameStart, path.length())) {
+                return array;
+            }
+        }
+        return of(path, nameStart, data);
+    }
+
     @SuppressWarnings("deprecation") // getBytes drops the high bytes, which are all zero here
     private static void copyLatin1(String path, int from, byte[] target, int at) {
         path.getBytes(from, path.length(), target, at);

@@ -3,8 +3,14 @@ package io.matriarch.core.tree;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.wire.Bytes;
+import io.matriarch.wire.JuteWriter;
+import io.matriarch.wire.disk.NodeRecord;
+import io.matriarch.wire.disk.SnapshotDecoder;
+import io.matriarch.wire.disk.SnapshotEncoder;
+import io.matriarch.wire.disk.SnapshotPiece;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Any name and any data come back as they were given. */
@@ -37,6 +43,34 @@ class ZnodeContentTest {
                 }
             }
         }
+    }
+
+    @Test
+    void aDecodedSnapshotRecordIsNotCopiedAgain_ifItsNameIsShortAndNarrow() {
+        for (String name : NAMES.subList(0, 8)) {
+            for (Bytes data : data()) {
+                Bytes decoded = decoded("/p/" + name, data);
+                byte[] content = ZnodeContent.adopt("/p/" + name, 3, decoded);
+
+                assertHolds(content, name, data);
+                assertHolds(ZnodeContent.adopt("/p/b", 3, decoded), "b", data);
+                if (data != null && name.length() < 255 && name.chars().allMatch(c -> c <= 0xff)) {
+                    assertThat(content).isSameAs(decoded.array());
+                }
+            }
+        }
+    }
+
+    private static Bytes decoded(String path, Bytes data) {
+        JuteWriter out = new JuteWriter();
+        SnapshotEncoder.encode(new SnapshotPiece.Tables(Map.of(), Map.of()), out);
+        for (String each : List.of("", path)) {
+            SnapshotEncoder.encodeNodes(List.of(new NodeRecord(each, data, -1, 0, 0, 0, 0, 0, 0, 0, 0, 0)), out);
+        }
+        SnapshotDecoder decoder = new SnapshotDecoder(SnapshotDecoder.Source.FILE, 1 << 20);
+        decoder.feed(out.toBytes());
+        decoder.next();
+        return ((SnapshotPiece.Nodes) decoder.next()).nodes().get(1).data();
     }
 
     private static void assertHolds(byte[] content, String name, Bytes data) {

@@ -128,10 +128,7 @@ public final class QuorumLink extends ChannelInboundHandlerAdapter implements Li
     /** Sends a snapshot piece immediately, and reports LinkWritable when the socket has accepted it. */
     public void send(SnapshotPiece piece, JuteWriter scratch) {
         scratch.resetToShare();
-        SnapshotEncoder.encode(piece, scratch);
-        if (piece instanceof SnapshotPiece.End) {
-            SnapshotEncoder.encodeSignature(scratch);
-        }
+        SnapshotEncoder.encodeForWire(piece, scratch);
         submit(scratch);
         tellWhenTaken();
     }
@@ -413,7 +410,8 @@ public final class QuorumLink extends ChannelInboundHandlerAdapter implements Li
     }
 
     private void decodeSnapshot(SnapshotDecoder decoder) {
-        decoder.feed(received.take(received.length()));
+        decoder.feed(received.view());
+        received.skip(received.length());
         SnapshotPiece piece = decoder.next();
         while (piece != null) {
             events.add(new Event.SnapshotPieceReceived(id, piece));

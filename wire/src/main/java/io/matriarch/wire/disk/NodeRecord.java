@@ -44,7 +44,7 @@ public record NodeRecord(
     static NodeRecord decode(String path, JuteReader in) {
         Bytes data = in.readBuffer();
         if (data != null) {
-            data = Bytes.wrap(data.toByteArray());
+            data = copyAfterName(path, data);
         }
         long aclId = in.readLong();
         long czxid = in.readLong();
@@ -58,6 +58,22 @@ public record NodeRecord(
         long pzxid = in.readLong();
         return new NodeRecord(
                 path, data, aclId, czxid, mzxid, ctime, mtime, version, cversion, aversion, ephemeralOwner, pzxid);
+    }
+
+    /**
+     * Copies the data into an array that starts with the length of the znode's name, and one byte for each of its characters. A tree
+     * stores most znodes in this layout, so it can keep the array, and loading a snapshot allocates the data only once.
+     */
+    private static Bytes copyAfterName(String path, Bytes data) {
+        int nameStart = path.lastIndexOf('/') + 1;
+        int nameLength = path.length() - nameStart;
+        byte[] array = new byte[1 + nameLength + data.length()];
+        array[0] = (byte) nameLength;
+        for (int i = 0; i < nameLength; i++) {
+            array[1 + i] = (byte) path.charAt(nameStart + i);
+        }
+        System.arraycopy(data.array(), data.offset(), array, 1 + nameLength, data.length());
+        return Bytes.wrap(array, 1 + nameLength, data.length());
     }
 
     void encode(JuteWriter out) {

@@ -31,6 +31,14 @@ public final class SnapshotEncoder {
         }
     }
 
+    /** Appends one piece for another server, and the signature after the last. */
+    public static void encodeForWire(SnapshotPiece piece, JuteWriter out) {
+        encode(piece, out);
+        if (piece instanceof SnapshotPiece.End) {
+            encodeSignature(out);
+        }
+    }
+
     /** Appends some znodes. */
     public static void encodeNodes(List<NodeRecord> nodes, JuteWriter out) {
         for (NodeRecord node : nodes) {
