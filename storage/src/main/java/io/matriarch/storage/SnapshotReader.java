@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SnapshotReader {
     /** The maximum size of a string, znode data or ACL in a snapshot. */
-    private static final int MAX_FIELD_BYTES = 64 << 20;
+    static final int MAX_FIELD_BYTES = 64 << 20;
 
     private static final int CHUNK_BYTES = 64 << 10;
     private static final int MAX_TAIL_BYTES =

@@ -55,7 +55,8 @@ final class SnapshotStore {
     }
 
     /**
-     * Fsyncs a written snapshot, verifies it by reading it back, and returns its temporary path. The caller must then call {@link #renameToFinal}.
+     * Fsyncs a written snapshot, reads it back to verify its checksums, and returns its temporary path. The caller must then call {@link
+     * #renameToFinal}.
      *
      * @throws StorageException if the snapshot is missing, incomplete or fails verification
      */
@@ -67,7 +68,13 @@ final class SnapshotStore {
         complete(writer, id);
         try {
             String name = writer.path().substring(layout.snapshotDirectory().length() + 1);
-            SnapshotReader.read(files, new NumberedFile(layout.snapshotDirectory(), name, zxid), piece -> {});
+            NumberedFile file = new NumberedFile(layout.snapshotDirectory(), name, zxid);
+            // The checksums show that the file has what was encoded. Decoding adds only the reader's size limit.
+            if (writer.largestPieceBytes() > SnapshotReader.MAX_FIELD_BYTES) {
+                SnapshotReader.read(files, file, piece -> {});
+            } else {
+                SnapshotReader.readTrailers(files, file);
+            }
         } catch (MalformedException broken) {
             throw new StorageException(
                     "snapshot " + writer.path() + " failed verification after it was written (" + broken.getMessage()

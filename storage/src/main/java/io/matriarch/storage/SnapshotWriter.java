@@ -10,6 +10,7 @@ import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.zip.Adler32;
 
 /**
@@ -37,6 +38,7 @@ final class SnapshotWriter {
     private final OutputStream out;
     private long position;
     private long unforcedBytes;
+    private int largestPieceBytes;
     private boolean isComplete;
 
     /** Starts a snapshot of the history up to {@code zxid}, overwriting any file at {@code path}. */
@@ -66,16 +68,22 @@ final class SnapshotWriter {
         return isComplete;
     }
 
+    /** An upper bound on the size of each path, znode data and ACL that was written. */
+    int largestPieceBytes() {
+        return largestPieceBytes;
+    }
+
     /** Writes the next piece. The End piece must be the last. */
     void write(SnapshotPiece piece) throws IOException {
         if (isComplete) {
             throw new IllegalStateException("cannot write a piece after the end of snapshot " + path);
         }
         SnapshotEncoder.encode(piece, buffer);
+        largestPieceBytes = Math.max(largestPieceBytes, buffer.totalLength());
         if (piece instanceof SnapshotPiece.End end) {
             writeSeals(end);
             isComplete = true;
-        } else if (buffer.totalLength() >= FLUSH_BYTES) {
+        } else {
             flush();
         }
     }
@@ -113,7 +121,8 @@ final class SnapshotWriter {
     }
 
     private void flush() throws IOException {
-        for (Bytes piece : buffer.pieces()) {
+        boolean isContiguous = buffer.totalLength() == buffer.length();
+        for (Bytes piece : isContiguous ? List.of(Bytes.wrap(buffer.array(), 0, buffer.length())) : buffer.pieces()) {
             adler.update(piece.array(), piece.offset(), piece.length());
             out.write(piece.array(), piece.offset(), piece.length());
         }
