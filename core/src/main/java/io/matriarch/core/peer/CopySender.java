@@ -1,7 +1,6 @@
 package io.matriarch.core.peer;
 
 import io.matriarch.core.port.Effect;
-import io.matriarch.core.port.LogEntry;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.FrozenTree;
 import io.matriarch.core.zab.log.History;
@@ -36,7 +35,7 @@ final class CopySender {
         final long id;
         final DataTree tree;
         final FrozenTree view;
-        final Deque<LogEntry> records = new ArrayDeque<>();
+        final Deque<Bytes> records = new ArrayDeque<>();
         boolean isTreeSent;
         int pieces;
         long requestNanos;
@@ -45,7 +44,7 @@ final class CopySender {
             this.id = id;
             this.tree = history.tree();
             this.view = tree.freeze();
-            history.pending().forEach(proposal -> records.add(proposal.entry()));
+            history.pending().forEach(proposal -> records.add(proposal.entry().payload()));
         }
     }
 
@@ -55,7 +54,12 @@ final class CopySender {
     }
 
     void requested(ServerId from, CopyMessage.Request request) {
-        CopyMessage.Header header = request.isFirst() ? start(from, request.id()) : null;
+        // The history can lose its trust, or this server its right to give it, in the middle of a copy.
+        boolean mayGive = zab.verifier().isVoter(from) && zab.guard().givesCopies();
+        if (request.isFirst() || !mayGive) {
+            end(from);
+        }
+        CopyMessage.Header header = request.isFirst() && mayGive ? start(from, request.id()) : null;
         Outgoing copy = copies.get(from);
         if (copy == null || copy.id != request.id()) {
             zab.out().emit(new Effect.SendRepair(from, new CopyMessage.Refusal(request.id())));
@@ -68,12 +72,7 @@ final class CopySender {
         }
     }
 
-    /** Returns null if this server cannot give a copy. */
-    private CopyMessage.@Nullable Header start(ServerId to, long id) {
-        end(to);
-        if (!zab.verifier().isVoter(to) || !zab.guard().givesCopies()) {
-            return null;
-        }
+    private CopyMessage.Header start(ServerId to, long id) {
         copies.put(to, new Outgoing(id, history));
         return new CopyMessage.Header(
                 zab.epochs().current(),
@@ -84,32 +83,25 @@ final class CopySender {
                 zab.membership().lastSeen().text());
     }
 
-    /** A transaction is added to a piece only if it fits or is alone in it, so that no piece exceeds the size of a frame. */
+    /** The next piece of the snapshot, or else as many transactions as fit, but at least one. */
     private CopyMessage.Piece nextPiece(Outgoing copy, CopyMessage.@Nullable Header header) {
         int limitBytes = history.config().pieceBytes();
-        List<Bytes> snapshot = new ArrayList<>();
-        List<Bytes> records = new ArrayList<>();
-        int bytes = 0;
-        while (!copy.isTreeSent && bytes < limitBytes) {
+        if (!copy.isTreeSent) {
             SnapshotPiece piece = Objects.requireNonNull(copy.view.next(limitBytes));
+            copy.isTreeSent = piece instanceof SnapshotPiece.End;
             JuteWriter out = new JuteWriter();
-            SnapshotEncoder.encode(piece, out);
-            if (piece instanceof SnapshotPiece.End) {
-                SnapshotEncoder.encodeSignature(out);
-                copy.isTreeSent = true;
+            SnapshotEncoder.encodeForWire(piece, out);
+            return new CopyMessage.Piece(copy.id, copy.pieces++, header, List.of(out.toBytes()), List.of());
+        }
+        List<Bytes> records = new ArrayList<>();
+        for (long bytes = 0; !copy.records.isEmpty(); ) {
+            bytes += copy.records.getFirst().length();
+            if (bytes > limitBytes && !records.isEmpty()) {
+                break;
             }
-            Bytes encoded = out.toBytes();
-            snapshot.add(encoded);
-            bytes += encoded.length();
+            records.add(copy.records.removeFirst());
         }
-        while (copy.isTreeSent
-                && !copy.records.isEmpty()
-                && (bytes == 0 || bytes + copy.records.getFirst().payload().length() <= limitBytes)) {
-            Bytes record = copy.records.removeFirst().payload();
-            records.add(record);
-            bytes += record.length();
-        }
-        return new CopyMessage.Piece(copy.id, copy.pieces++, header, snapshot, records);
+        return new CopyMessage.Piece(copy.id, copy.pieces++, header, List.of(), records);
     }
 
     /** Ends the copies that are no longer requested, or that retain a replaced tree or too many old versions. Called after each step. */

@@ -107,6 +107,10 @@ class ProvisionalCopyTest {
 
         assertThat(holder.status().role()).isEqualTo(PeerState.LEADING);
         assertThat(holder.status().lastLogged()).isNotEqualTo(holder.status().lastCommitted());
+        assertThat(wiped.effects(Effect.WriteSnapshot.class))
+                .as("the tree is written once")
+                .isNotEmpty()
+                .allMatch(write -> write.zxid().equals(holder.status().lastLogged()));
         restart(wiped);
         assertThat(wiped.status().lastLogged()).isEqualTo(holder.status().lastLogged());
         assertThat(wiped.status().currentEpoch()).isEqualTo(2);
@@ -117,7 +121,7 @@ class ProvisionalCopyTest {
     void aProposalThatDoesNotFitIntoAPieceIsAloneInTheNext(int pieceBytes) {
         holder.with(ReplicationConfig.DEFAULT.withPieceBytes(pieceBytes));
         ScriptedLearner follower = holder.leadsWith(2).get(0);
-        for (int xid = 1; xid <= 20; xid++) {
+        for (int xid = 1; xid <= 40; xid++) {
             follower.forwards(7, xid, ScriptedClient.create("/a" + xid, 0));
         }
         List<CopyMessage.Piece> pieces = new ArrayList<>();
@@ -208,6 +212,21 @@ class ProvisionalCopyTest {
                 wiped,
                 holder);
         return inFlight;
+    }
+
+    @Test
+    void aSourceWhoseHistoryIsRejectedDuringACopyEndsIt() {
+        PeerFixture source = new PeerFixture(1, 3, diskOf(1, ALL).snapshot(LAST, Entries.entries(1, 1, 2)))
+                .with(ReplicationConfig.DEFAULT.withPieceBytes(1));
+        ServerId three = new ServerId(3);
+        source.step(new Event.RepairReceived(three, new CopyMessage.Request(5, true)));
+        source.turnsTo(2).ofOurs().accepts().leaderInfo(2).trunc(Zxid.of(1, 1)).newLeader(2);
+
+        source.step(new Event.RepairReceived(three, new CopyMessage.Request(5, false)));
+
+        assertThat(source.effects(Effect.SendRepair.class))
+                .extracting(Effect.SendRepair::message)
+                .hasExactlyElementsOfTypes(CopyMessage.Piece.class, CopyMessage.Refusal.class);
     }
 
     @Test

@@ -114,7 +114,7 @@ final class ElectionChannel extends ChannelInboundHandlerAdapter {
             received.skip(4);
             Bytes body = received.take(length);
             if (RepairMessage.isOne(body)) {
-                port.received(id, RepairMessage.decode(Bytes.wrap(body.toByteArray())));
+                port.received(id, RepairMessage.decode(body));
             } else {
                 decodeNotification(body);
             }

@@ -66,6 +66,7 @@ public sealed interface CopyMessage extends RepairMessage {
             if (header != null) {
                 header.encode(out);
             }
+            out.reserveFor(2 * Integer.BYTES, snapshot);
             RecordList.encode(snapshot, out);
             RecordList.encode(records, out);
             return out.toBytes();

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * keeps up. The history is unchanged until {@link #install}, which replaces it atomically with one snapshot.
  */
 public final class IncomingCopy {
-    private static final int MAX_UNWRITTEN = 16;
+    private static final int MAX_BACKLOG = 16;
 
     private final ZabContext zab;
     private final History history;
@@ -36,9 +36,6 @@ public final class IncomingCopy {
     private final SnapshotDecoder decoder =
             new SnapshotDecoder(SnapshotDecoder.Source.WIRE, LogFormat.MAX_PAYLOAD_BYTES);
     private final IncomingTree incoming;
-
-    /** The pieces of the current snapshot file that storage has not written yet. */
-    private int unwritten;
 
     private int requested = 1;
     private int received;
@@ -54,6 +51,9 @@ public final class IncomingCopy {
         this.lastSeen =
                 zab.configurations().mayChange() ? Configurations.parse(Bytes.utf8(header.configuration())) : null;
         this.incoming = new IncomingTree(history, zab.out(), header.snapshotZxid(), true, null);
+        if (header.lastLogged().isAfter(header.snapshotZxid())) {
+            incoming.expectTransactions();
+        }
     }
 
     private void requireAcceptable() {
@@ -80,44 +80,36 @@ public final class IncomingCopy {
         for (Bytes chunk : piece.snapshot()) {
             decoder.feed(chunk);
             for (SnapshotPiece next = decoder.next(); next != null; next = decoder.next()) {
-                unwritten++;
                 incoming.accept(next);
             }
         }
         piece.records().forEach(this::apply);
-        history.setIncomingBytes(incoming.heapBytes());
-        advance();
+        if (isReceived()) {
+            incoming.completeFile();
+        }
+        requestMore();
     }
 
-    /** The file is written again from the tree, so that it never holds only a part of the source's log (ZAB-R35). */
+    /** The file is written from the tree, so that it never holds only a part of the source's log (ZAB-R35). */
     private void apply(Bytes record) {
-        Txn txn = Txn.decode(record);
-        Zxid zxid = txn.header().zxid();
+        Zxid zxid = Txn.decode(record).header().zxid();
         if (!decoder.isDone() || !zxid.directlyFollows(incoming.zxid()) || zxid.isAfter(header.lastLogged())) {
             throw new MalformedException("its transaction " + zxid + " does not follow " + incoming.zxid());
         }
         incoming.apply(Proposal.decode(zxid, record));
-        unwritten = 0;
     }
 
     /** Continues after storage has written a piece. Returns whether the piece belongs to this copy. */
     public boolean pieceWritten(long snapshotId) {
-        boolean isOwn = snapshotId == incoming.snapshotId() && unwritten > 0;
-        if (isOwn) {
-            unwritten--;
-            advance();
-        }
+        boolean isOwn = incoming.pieceWritten(snapshotId);
+        requestMore();
         return isOwn;
     }
 
-    private void advance() {
-        while (!isReceived() && unwritten < MAX_UNWRITTEN && requested - received < CopyMessage.WINDOW) {
+    private void requestMore() {
+        while (!isReceived() && incoming.backlog() < MAX_BACKLOG && requested - received < CopyMessage.WINDOW) {
             requested++;
             zab.out().emit(new Effect.SendRepair(source, new CopyMessage.Request(id, false)));
-        }
-        if (isReceived() && unwritten == 0 && !incoming.isWritten()) {
-            unwritten++;
-            incoming.writeNext();
         }
     }
 

@@ -15,8 +15,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tree that replaces a learner's history at NEWLEADER, and its snapshot file. It comes from a SNAP, or from the learner's own tree if a
- * DIFF is too large to buffer. Once a transaction has been applied to it, the file is written from the tree (ZAB-R35).
+ * The tree that replaces this server's history, and its snapshot file. It comes from a SNAP, from a provisional copy, or from a learner's
+ * own tree if a DIFF is too large to buffer. Once a transaction has been applied to it, the file is written from the tree (ZAB-R35).
  */
 final class IncomingTree {
     private final History history;
@@ -30,6 +30,10 @@ final class IncomingTree {
     private @Nullable DataTree tree;
     private @Nullable FrozenTree writing;
     private boolean isWritten;
+    /** Whether each piece goes to the file as it arrives. */
+    private boolean writesOnArrival = true;
+    /** The pieces of the current file that storage has not written yet. */
+    private int backlog;
 
     /** Starts with {@code own}, or awaits the pieces of a snapshot if that is null. */
     IncomingTree(History history, EffectSink out, Zxid zxid, boolean isExact, @Nullable DataTree own) {
@@ -58,6 +62,11 @@ final class IncomingTree {
                 : Objects.requireNonNull(tree).heapBytes();
     }
 
+    /** Called before the first piece if transactions are known to follow, so that the file is written only once. */
+    void expectTransactions() {
+        writesOnArrival = false;
+    }
+
     /** Loads a piece and writes it to a new file. The old snapshot stays in place. */
     void accept(SnapshotPiece piece) {
         if (loader == null) {
@@ -71,7 +80,10 @@ final class IncomingTree {
                 tree.exactFrom(zxid);
             }
         }
-        write(piece);
+        if (writesOnArrival) {
+            write(piece);
+        }
+        history.setIncomingBytes(heapBytes());
     }
 
     void apply(Proposal proposal) {
@@ -79,9 +91,11 @@ final class IncomingTree {
             out.emit(new Effect.AbandonSnapshot(snapshotId));
             snapshotId = history.nextSnapshotId();
             isWritten = false;
+            backlog = 0;
         }
         Objects.requireNonNull(tree).apply(proposal.txn(), TreeListener.NONE);
         zxid = proposal.zxid();
+        history.setIncomingBytes(heapBytes());
     }
 
     /** Whether storage has been given the whole tree. */
@@ -89,14 +103,31 @@ final class IncomingTree {
         return isWritten;
     }
 
-    long snapshotId() {
-        return snapshotId;
+    int backlog() {
+        return backlog;
     }
 
-    /** Gives storage the next piece of the tree. */
-    void writeNext() {
-        FrozenTree view = writing == null ? Objects.requireNonNull(tree).freeze() : writing;
-        writing = view;
+    /** Starts to write the file from the tree, unless it is written. {@link #pieceWritten} continues. */
+    void completeFile() {
+        if (!isWritten) {
+            writing = Objects.requireNonNull(tree).freeze();
+            writeNext(writing);
+        }
+    }
+
+    /** Continues after storage has written a piece. Returns whether the piece belongs to this tree's file. */
+    boolean pieceWritten(long id) {
+        if (id != snapshotId) {
+            return false;
+        }
+        backlog--;
+        if (writing != null) {
+            writeNext(writing);
+        }
+        return true;
+    }
+
+    private void writeNext(FrozenTree view) {
         write(Objects.requireNonNull(view.next(history.config().pieceBytes())));
         if (isWritten) {
             view.close();
@@ -113,6 +144,7 @@ final class IncomingTree {
                     ? new SnapshotPiece.End(zxid, Objects.requireNonNull(tree).digest())
                     : SnapshotPiece.End.BARE;
         }
+        backlog++;
         out.emit(new Effect.WriteSnapshot(snapshotId, zxid, stored, true));
     }
 

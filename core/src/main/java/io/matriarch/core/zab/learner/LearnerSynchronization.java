@@ -188,11 +188,8 @@ final class LearnerSynchronization {
     /** Continues to write the incoming tree, and adopts it after the last piece. */
     void snapshotPieceWritten(long snapshotId) {
         IncomingTree unwritten = buffer.unwritten();
-        if (phase == Phase.WRITING && unwritten != null && unwritten.snapshotId() == snapshotId) {
-            unwritten.writeNext();
-            if (unwritten.isWritten()) {
-                takeOver();
-            }
+        if (phase == Phase.WRITING && unwritten != null && unwritten.pieceWritten(snapshotId) && unwritten.isWritten()) {
+            takeOver();
         }
     }
 
@@ -331,7 +328,7 @@ final class LearnerSynchronization {
         IncomingTree unwritten = buffer.unwritten();
         if (unwritten != null) {
             phase = Phase.WRITING;
-            unwritten.writeNext();
+            unwritten.completeFile();
             return;
         }
         Zxid cut = buffer.truncateTo();

@@ -94,7 +94,6 @@ final class SynchronizationBuffer {
     }
 
     private void makeRoomFor(IncomingTree next) {
-        history.setIncomingBytes(next.heapBytes());
         if (!history.hasRoomFor(next.heapBytes())) {
             history.release(clock.now());
         }
