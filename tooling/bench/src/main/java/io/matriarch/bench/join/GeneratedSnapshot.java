@@ -19,13 +19,14 @@ import java.util.zip.CheckedOutputStream;
 
 /** A snapshot file of a large tree that both implementations can load. Writing it is much faster than creating the znodes. */
 final class GeneratedSnapshot {
-    static final int DATA_BYTES = 100;
+    /** The size of a record without its data, with a path of typical length. */
+    static final int RECORD_BYTES = 90;
 
     private static final int CHILDREN = 1000;
     private static final int EPOCH = 1;
     private static final long FIRST_ZXID = (long) EPOCH << 32;
     private static final long TIME_MILLIS = 1_700_000_000_000L;
-    private static final Bytes DATA = Bytes.utf8("x".repeat(DATA_BYTES));
+    private static final int FLUSH_BYTES = 1 << 20;
 
     private final Path file;
     private final long lastZxid;
@@ -36,25 +37,28 @@ final class GeneratedSnapshot {
     }
 
     /** Writes this number of znodes below the root, as parents with up to 1,000 children each. */
-    static GeneratedSnapshot write(Path file, int znodes) throws IOException {
-        JuteWriter buffer = new JuteWriter(1 << 20);
+    static GeneratedSnapshot write(Path file, int znodes, int dataBytes) throws IOException {
+        Bytes data = Bytes.utf8("x".repeat(dataBytes));
+        JuteWriter buffer = new JuteWriter(FLUSH_BYTES);
         int parents = (znodes + CHILDREN) / (CHILDREN + 1);
         long zxid = FIRST_ZXID;
         try (OutputStream plain = Files.newOutputStream(file);
                 CheckedOutputStream out = new CheckedOutputStream(plain, new Adler32())) {
             SnapshotFormat.encodeHeader(buffer);
             SnapshotEncoder.encode(new SnapshotPiece.Tables(Map.of(), Map.of()), buffer);
-            node("", 0, parents, FIRST_ZXID + 1 + (parents - 1L) * (CHILDREN + 1), buffer);
+            node("", data, 0, parents, FIRST_ZXID + 1 + (parents - 1L) * (CHILDREN + 1), buffer);
             for (int parent = 0; parent < parents; parent++) {
                 int children = Math.min(CHILDREN, znodes - parent * (CHILDREN + 1) - 1);
                 String path = "/tree" + parent;
                 zxid++;
-                node(path, zxid, children, zxid + children, buffer);
+                node(path, data, zxid, children, zxid + children, buffer);
                 for (int child = 0; child < children; child++) {
                     zxid++;
-                    node(path + "/c" + child, zxid, 0, zxid, buffer);
+                    node(path + "/c" + child, data, zxid, 0, zxid, buffer);
+                    if (buffer.length() >= FLUSH_BYTES) {
+                        flush(buffer, out);
+                    }
                 }
-                flush(buffer, out);
             }
             SnapshotEncoder.encode(SnapshotPiece.End.BARE, buffer);
             flush(buffer, out);
@@ -74,9 +78,9 @@ final class GeneratedSnapshot {
         Files.writeString(directory.resolve("currentEpoch"), Integer.toString(EPOCH));
     }
 
-    private static void node(String path, long zxid, int children, long pzxid, JuteWriter out) {
+    private static void node(String path, Bytes data, long zxid, int children, long pzxid, JuteWriter out) {
         NodeRecord node = new NodeRecord(
-                path, DATA, NodeRecord.OPEN_ACL_ID, zxid, zxid, TIME_MILLIS, TIME_MILLIS, 0, children, 0, 0, pzxid);
+                path, data, NodeRecord.OPEN_ACL_ID, zxid, zxid, TIME_MILLIS, TIME_MILLIS, 0, children, 0, 0, pzxid);
         SnapshotEncoder.encodeNodes(List.of(node), out);
     }
 

@@ -31,11 +31,14 @@ import picocli.CommandLine.Spec;
 public final class JoinCommand implements Callable<Integer> {
     private static final int SERVERS = 3;
     private static final int MAX_ZNODES = 100_000_000;
+    private static final int DEFAULT_ZNODES = 1_000_000;
+    private static final int MAX_MEGABYTES = 8000;
+    private static final int MAX_DATA_BYTES = 1_000_000;
     private static final int MAX_RATE = 100_000;
     private static final int BASE_HEAP_MEGABYTES = 512;
 
-    /** ZooKeeper needs about 520 bytes per znode. */
-    private static final int HEAP_BYTES_PER_ZNODE = 600;
+    /** ZooKeeper needs about 420 bytes per znode, and its data. */
+    private static final int HEAP_BYTES_PER_ZNODE = 500;
 
     private static final Table TABLE = new Table()
             .left("server", 16)
@@ -44,13 +47,24 @@ public final class JoinCommand implements Callable<Integer> {
             .right("p99 during", 10)
             .right("max during", 10)
             .right("leader's CPU", 12)
-            .right("joiner's CPU", 12);
+            .right("joiner's CPU", 12)
+            .right("peak MB", 7);
 
     @Spec
     private CommandSpec spec;
 
     @Option(names = "--znodes", paramLabel = "N", description = "Size of the tree (default 1000000).")
-    private int znodes = 1_000_000;
+    private @Nullable Integer znodes;
+
+    @Option(names = "--megabytes", paramLabel = "MB", description = "Size of the snapshot, instead of --znodes.")
+    private @Nullable Integer megabytes;
+
+    @Option(
+            names = "--size",
+            paramLabel = "BYTES",
+            split = ",",
+            description = "Data size of each znode (default 100). Each size has its own table.")
+    private List<Integer> dataBytes = List.of(100);
 
     @Option(names = "--rate", paramLabel = "N", description = "Writes per second, a multiple of 100 (default 1000).")
     private int writesPerSecond = 1000;
@@ -61,7 +75,7 @@ public final class JoinCommand implements Callable<Integer> {
     @Option(
             names = "--heap",
             paramLabel = "MB",
-            description = "Heap size of each of the three servers (default: 512 MB and 600 bytes per znode).")
+            description = "Heap size of each of the three servers (default: 512 MB, the data, and 500 bytes per znode).")
     private @Nullable Integer heapMegabytes;
 
     @Option(names = "--flavor", paramLabel = "NAME", description = "Measure only matriarch or only apache.")
@@ -87,37 +101,48 @@ public final class JoinCommand implements Callable<Integer> {
         Path directory = dataDirectory == null
                 ? ChildProcesses.temporaryDirectory("matriarch-bench-join-")
                 : Files.createTempDirectory(Files.createDirectories(dataDirectory), "join-");
-        GeneratedSnapshot snapshot = GeneratedSnapshot.write(directory.resolve("snapshot"), znodes);
-        out.printf(
-                Locale.ROOT,
-                "%,d znodes of %d bytes, %,d writes per second, heaps of %,d MB; times in ms%n%n",
-                znodes,
-                GeneratedSnapshot.DATA_BYTES,
-                writesPerSecond,
-                heapMegabytes());
-        out.println(TABLE.header());
-        boolean isSuccessful = Runner.of(flavors)
-                .rounds(rounds)
-                .dataIn(directory, dataDirectory != null)
-                .onFailure((turn, e) -> err.println(turn.subject().label() + " failed: " + e.getMessage()))
-                .run(turn -> {
-                    EnsembleOptions options = options(turn.subject(), turn.directory());
-                    print(turn.subject(), JoinRun.measure(options, snapshot, writesPerSecond), out);
-                });
+        boolean isSuccessful = true;
+        for (int bytes : dataBytes) {
+            isSuccessful &= compare(flavors, bytes, Files.createDirectories(directory.resolve(bytes + "-bytes")));
+        }
         return isSuccessful ? 0 : 1;
     }
 
-    private EnsembleOptions options(Flavor of, Path directory) {
-        return EnsembleOptions.of(directory, of, SERVERS)
-                .withHeapMegabytes(heapMegabytes())
-                .withSetting("initLimit", Long.toString(JoinRun.TIMEOUT.toSeconds() / 2))
-                .withApacheLogLevel("WARN");
+    private boolean compare(List<Flavor> flavors, int bytes, Path directory) throws IOException, InterruptedException {
+        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter err = spec.commandLine().getErr();
+        int count = znodesOf(bytes);
+        int heap = heapMegabytes != null
+                ? heapMegabytes
+                : BASE_HEAP_MEGABYTES + (int) (((long) count * (HEAP_BYTES_PER_ZNODE + bytes)) >> 20);
+        GeneratedSnapshot snapshot = GeneratedSnapshot.write(directory.resolve("snapshot"), count, bytes);
+        out.printf(
+                Locale.ROOT,
+                "%n%,d znodes of %,d bytes, %,d writes per second, heaps of %,d MB; times in ms%n%n",
+                count,
+                bytes,
+                writesPerSecond,
+                heap);
+        out.println(TABLE.header());
+        return Runner.of(flavors)
+                .rounds(rounds)
+                .alternating()
+                .dataIn(directory, dataDirectory != null)
+                .onFailure((turn, e) -> err.println(turn.subject().label() + " failed: " + e.getMessage()))
+                .run(turn -> {
+                    EnsembleOptions options = EnsembleOptions.of(turn.directory(), turn.subject(), SERVERS)
+                            .withHeapMegabytes(heap)
+                            .withSetting("initLimit", Long.toString(JoinRun.TIMEOUT.toSeconds() / 2))
+                            .withApacheLogLevel("WARN");
+                    print(turn.subject(), JoinRun.measure(options, snapshot, writesPerSecond), out);
+                });
     }
 
-    private int heapMegabytes() {
-        return heapMegabytes != null
-                ? heapMegabytes
-                : BASE_HEAP_MEGABYTES + (int) (((long) znodes * HEAP_BYTES_PER_ZNODE) >> 20);
+    private int znodesOf(int bytes) {
+        if (megabytes == null) {
+            return znodes == null ? DEFAULT_ZNODES : znodes;
+        }
+        return (int) (((long) megabytes << 20) / (GeneratedSnapshot.RECORD_BYTES + bytes));
     }
 
     private static void print(Flavor of, JoinRun run, PrintWriter out) {
@@ -128,7 +153,8 @@ public final class JoinCommand implements Callable<Integer> {
                 millis(run.during().getValueAtPercentile(99)),
                 millis(run.during().getMaxValue()),
                 run.leaderCpu().toMillis(),
-                run.joinerCpu().toMillis()));
+                run.joinerCpu().toMillis(),
+ Table.decimal(run.joinerPeakMegabytes(), 0)));
     }
 
     private static String millis(long micros) {
@@ -137,7 +163,15 @@ public final class JoinCommand implements Callable<Integer> {
 
     /** Checks the options and returns the implementations to measure. */
     private List<Flavor> validate() {
-        require(znodes >= 1 && znodes <= MAX_ZNODES, "--znodes", znodes, "1 to " + MAX_ZNODES);
+        if (znodes != null) {
+            require(znodes >= 1 && znodes <= MAX_ZNODES, "--znodes", znodes, "1 to " + MAX_ZNODES);
+        }
+        if (megabytes != null) {
+            require(megabytes >= 1 && megabytes <= MAX_MEGABYTES, "--megabytes", megabytes, "1 to " + MAX_MEGABYTES);
+            require(znodes == null, "--megabytes", megabytes, "either this option or --znodes");
+        }
+        dataBytes.forEach(
+                bytes -> require(bytes >= 0 && bytes <= MAX_DATA_BYTES, "--size", bytes, "0 to " + MAX_DATA_BYTES));
         require(
                 writesPerSecond > 0
                         && writesPerSecond <= MAX_RATE
@@ -146,7 +180,9 @@ public final class JoinCommand implements Callable<Integer> {
                 writesPerSecond,
                 "a multiple of 100, from 100 to " + MAX_RATE);
         require(rounds >= 1, "--rounds", rounds, "at least 1");
-        require(heapMegabytes() >= 64, "--heap", heapMegabytes(), "at least 64");
+        if (heapMegabytes != null) {
+            require(heapMegabytes >= 64, "--heap", heapMegabytes, "at least 64");
+        }
         List<Flavor> flavors = new ArrayList<>(List.of(Flavor.values()));
         flavors.removeIf(each -> flavor != null && !each.name().equalsIgnoreCase(flavor));
         require(!flavors.isEmpty(), "--flavor", String.valueOf(flavor), "matriarch or apache");

@@ -6,6 +6,8 @@ import io.matriarch.harness.ensemble.ServerProcess;
 import io.matriarch.harness.load.OutageProbe;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -18,8 +20,9 @@ import org.HdrHistogram.Histogram;
  * @param before the writers' latencies before the join, in microseconds
  * @param during the writers' latencies during the join and shortly afterward, in microseconds
  * @param leaderCpu the CPU time that the leader used during the join
+ * @param joinerPeakMegabytes the peak resident memory of the joiner until it served; NaN without Linux's {@code /proc}
  */
-record JoinRun(Duration join, Histogram before, Histogram during, Duration leaderCpu, Duration joinerCpu) {
+record JoinRun(Duration join, Histogram before, Histogram during, Duration leaderCpu, Duration joinerCpu, double joinerPeakMegabytes) {
     static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     private static final Duration WARM_UP = Duration.ofSeconds(2);
@@ -64,14 +67,25 @@ record JoinRun(Duration join, Histogram before, Histogram during, Duration leade
         }
         Duration leaderCpu = leader.cpuTime().minus(leaderCpuBefore);
         Duration joinerCpu = joiner.cpuTime();
+        double joinerPeakMegabytes = peakMegabytes(joiner);
         during.add(writers.writeFor(AFTER));
         try {
-            return new JoinRun(join.get(), before, during, leaderCpu, joinerCpu);
+            return new JoinRun(join.get(), before, during, leaderCpu, joinerCpu, joinerPeakMegabytes);
         } catch (ExecutionException e) {
             throw new IOException(joiner + " did not join: " + e.getCause(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while " + joiner + " was joining");
         }
+    }
+
+    private static double peakMegabytes(ServerProcess server) throws IOException {
+        Path status = Path.of("/proc", Long.toString(server.pid()), "status");
+        return (Files.exists(status) ? Files.readAllLines(status) : List.<String>of())
+                .stream()
+                        .filter(line -> line.startsWith("VmHWM:"))
+                        .mapToDouble(line -> Long.parseLong(line.replaceAll("[^0-9]", "")) / 1024.0)
+                        .findFirst()
+                        .orElse(Double.NaN);
     }
 }

@@ -28,7 +28,7 @@ class JoinCommandTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 1001, 1002, 2500})
     void generatedSnapshot_hasExactlyTheRequestedZnodes(int znodes) throws IOException {
-        GeneratedSnapshot.write(directory.resolve("generated"), znodes).installIn(directory);
+        GeneratedSnapshot.write(directory.resolve("generated"), znodes, 1000).installIn(directory);
 
         String name = "snapshot." + Long.toHexString((1L << 32) + znodes);
         byte[] file = Files.readAllBytes(directory.resolve("version-2").resolve(name));
@@ -46,7 +46,7 @@ class JoinCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"--znodes, 0", "--rate, 150", "--rounds, 0", "--heap, 1", "--flavor, etcd"})
+    @CsvSource({"--znodes, 0", "--megabytes, 0", "--size, 1000001", "--rate, 150", "--rounds, 0", "--heap, 1", "--flavor, etcd"})
     void invalidOption_isRejectedWithItsValue(String option, String value) {
         StringWriter err = new StringWriter();
         CommandLine command = new CommandLine(new JoinCommand()).setErr(new PrintWriter(err));
