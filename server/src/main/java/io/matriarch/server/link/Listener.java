@@ -1,6 +1,7 @@
 package io.matriarch.server.link;
 
 import io.matriarch.core.port.TraceEvent;
+import io.matriarch.server.config.AddressReview;
 import io.matriarch.wire.election.HostPort;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
@@ -193,7 +194,9 @@ public final class Listener {
         channel = bound.channel();
         bound.addListener(done -> {
             if (!done.isSuccess()) {
-                retry(attempted, String.valueOf(done.cause().getMessage()));
+                String fix =
+                        AddressReview.fixForListener(address.getAddress(), "free the port or change it in zoo.cfg");
+                retry(attempted, done.cause().getMessage() + "; " + fix);
             } else if (attempted == generation) {
                 outcome.bound((InetSocketAddress) bound.channel().localAddress());
             }
@@ -219,7 +222,7 @@ public final class Listener {
         if (spec.tries() > 0 && failures >= spec.tries()) {
             isOpen = false;
             generation++;
-            outcome.gaveUp("cannot listen on " + where() + ": " + why + "; free the port or change it in zoo.cfg");
+            outcome.gaveUp("cannot listen on " + where() + ": " + why);
             return;
         }
         if (Integer.bitCount(failures) == 1) {

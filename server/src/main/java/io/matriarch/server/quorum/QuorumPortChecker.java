@@ -1,5 +1,6 @@
 package io.matriarch.server.quorum;
 
+import io.matriarch.server.config.AddressReview;
 import io.matriarch.server.link.ClosingPorts;
 import io.matriarch.server.link.Listener;
 import io.matriarch.server.link.NameLookup;
@@ -125,7 +126,7 @@ final class QuorumPortChecker {
 
             @Override
             public void failed(String why) {
-                tried(index, all, current, why);
+                tried(index, all, current, why + "; check the host name in this server's line");
             }
         });
     }
@@ -141,8 +142,7 @@ final class QuorumPortChecker {
         } else {
             HostPort address = all.get(index);
             String host = address.host().equals(Listener.ANY) ? "all addresses" : address.host();
-            tell("cannot listen on quorum port " + new HostPort(host, address.port()) + ": " + why
-                    + "; free the port, or change this server's line in the configuration of all servers");
+            tell("cannot listen on quorum port " + new HostPort(host, address.port()) + ": " + why);
         }
     }
 
@@ -160,7 +160,10 @@ final class QuorumPortChecker {
             trial.bind(address);
             return null;
         } catch (IOException e) {
-            return String.valueOf(e.getMessage());
+            return e.getMessage() + "; "
+                    + AddressReview.fixForListener(
+                            address.getAddress(),
+                            "free the port, or change this server's line in the configuration of all servers");
         }
     }
 }
