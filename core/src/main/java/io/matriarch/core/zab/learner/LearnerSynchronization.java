@@ -188,7 +188,10 @@ final class LearnerSynchronization {
     /** Continues to write the incoming tree, and adopts it after the last piece. */
     void snapshotPieceWritten(long snapshotId) {
         IncomingTree unwritten = buffer.unwritten();
-        if (phase == Phase.WRITING && unwritten != null && unwritten.pieceWritten(snapshotId) && unwritten.isWritten()) {
+        if (phase == Phase.WRITING
+                && unwritten != null
+                && unwritten.pieceWritten(snapshotId)
+                && unwritten.isWritten()) {
             takeOver();
         }
     }

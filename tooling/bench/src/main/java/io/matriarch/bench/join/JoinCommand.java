@@ -75,7 +75,8 @@ public final class JoinCommand implements Callable<Integer> {
     @Option(
             names = "--heap",
             paramLabel = "MB",
-            description = "Heap size of each of the three servers (default: 512 MB, the data, and 500 bytes per znode).")
+            description =
+                    "Heap size of each of the three servers (default: 512 MB, the data, and 500 bytes per znode).")
     private @Nullable Integer heapMegabytes;
 
     @Option(names = "--flavor", paramLabel = "NAME", description = "Measure only matriarch or only apache.")
@@ -154,7 +155,7 @@ public final class JoinCommand implements Callable<Integer> {
                 millis(run.during().getMaxValue()),
                 run.leaderCpu().toMillis(),
                 run.joinerCpu().toMillis(),
- Table.decimal(run.joinerPeakMegabytes(), 0)));
+                Table.decimal(run.joinerPeakMegabytes(), 0)));
     }
 
     private static String millis(long micros) {

@@ -22,7 +22,13 @@ import org.HdrHistogram.Histogram;
  * @param leaderCpu the CPU time that the leader used during the join
  * @param joinerPeakMegabytes the peak resident memory of the joiner until it served; NaN without Linux's {@code /proc}
  */
-record JoinRun(Duration join, Histogram before, Histogram during, Duration leaderCpu, Duration joinerCpu, double joinerPeakMegabytes) {
+record JoinRun(
+        Duration join,
+        Histogram before,
+        Histogram during,
+        Duration leaderCpu,
+        Duration joinerCpu,
+        double joinerPeakMegabytes) {
     static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     private static final Duration WARM_UP = Duration.ofSeconds(2);

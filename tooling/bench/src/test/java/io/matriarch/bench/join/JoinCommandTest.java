@@ -46,7 +46,15 @@ class JoinCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"--znodes, 0", "--megabytes, 0", "--size, 1000001", "--rate, 150", "--rounds, 0", "--heap, 1", "--flavor, etcd"})
+    @CsvSource({
+        "--znodes, 0",
+        "--megabytes, 0",
+        "--size, 1000001",
+        "--rate, 150",
+        "--rounds, 0",
+        "--heap, 1",
+        "--flavor, etcd"
+    })
     void invalidOption_isRejectedWithItsValue(String option, String value) {
         StringWriter err = new StringWriter();
         CommandLine command = new CommandLine(new JoinCommand()).setErr(new PrintWriter(err));
