@@ -9,6 +9,7 @@ import io.matriarch.wire.election.HistoryClaim.Stored;
 import io.matriarch.wire.election.Notification;
 import io.matriarch.wire.election.PeerState;
 import io.matriarch.wire.election.RepairMessage;
+import io.matriarch.wire.quorum.EnsembleSecret;
 import io.matriarch.wire.quorum.LeaderInfo;
 import io.matriarch.wire.quorum.LearnerInfo;
 import java.util.HexFormat;
@@ -110,8 +111,18 @@ class ProvenanceEncodingTest {
     }
 
     @Test
+    void theFirstPieceOfACopyEndsWithTheSessionSecret() {
+        EnsembleSecret secret = EnsembleSecret.active("a".repeat(64));
+        CopyMessage.Header header = new CopyMessage.Header(4, Zxid.of(3, 1), Zxid.of(3, 2), 9, PROVENANCE, "c", secret);
+        CopyMessage.Piece piece = new CopyMessage.Piece(7, 0, header, List.of(), List.of());
+
+        assertThat(RepairMessage.decode(piece.encode())).isEqualTo(piece);
+    }
+
+    @Test
     void copyMessages() {
-        CopyMessage.Header header = new CopyMessage.Header(4, Zxid.of(3, 1), Zxid.of(3, 2), 9, PROVENANCE, "c");
+        CopyMessage.Header header =
+                new CopyMessage.Header(4, Zxid.of(3, 1), Zxid.of(3, 2), 9, PROVENANCE, "c", EnsembleSecret.NONE);
         Map<RepairMessage, String> forms = Map.of(
                 new CopyMessage.Request(7, true),
                 "4d435059 00000000 0000000000000007 01",

@@ -80,7 +80,8 @@ final class CopySender {
                 history.lastLogged(),
                 history.tree().heapBytes(),
                 zab.guard().provenance(),
-                zab.membership().lastSeen().text());
+                zab.membership().lastSeen().text(),
+                zab.clientService().secrets().shared());
     }
 
     /** The next piece of the snapshot, or else as many transactions as fit, but at least one. */

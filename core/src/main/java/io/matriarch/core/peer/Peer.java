@@ -95,6 +95,7 @@ public final class Peer {
         clientService = new ClientService(config.clients(), database, out);
         Configurations configurations = new Configurations(membership, config.reconfig, gate);
         clientService.keeper().join(membership, recovered.keeperMembers(), gate::storeKeeperMembers);
+        clientService.secrets().open(recovered.sessionSecret(), gate::storeSessionSecret);
         history = new History(gate, database, configurations, recovered, config.replication);
         zab = ZabContext.of(
                 config.self,
@@ -288,6 +289,7 @@ public final class Peer {
     public PeerInspection inspection() {
         return new PeerInspection(
                 clientService.metrics(),
+                clientService.secrets().passwords(),
                 history.tree(),
                 history.memory(),
                 roles.role().zabRole() instanceof Leader leader ? leader.sessions() : null,

@@ -3,6 +3,7 @@ package io.matriarch.core.peer;
 import io.matriarch.core.database.MemoryLimits;
 import io.matriarch.core.request.ClientServiceMetrics;
 import io.matriarch.core.session.Expiry;
+import io.matriarch.core.session.SessionPasswords;
 import io.matriarch.core.session.SessionTracker;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.zab.role.ObserverLink;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** A live view of a peer with more detail than {@link PeerStatus}. It is valid only until the next step. */
 public final class PeerInspection {
     private final ClientServiceMetrics clients;
+    private final SessionPasswords passwords;
     private final DataTree tree;
     private final MemoryLimits memory;
     private final @Nullable SessionTracker tracker;
@@ -23,6 +25,7 @@ public final class PeerInspection {
 
     PeerInspection(
             ClientServiceMetrics clients,
+            SessionPasswords passwords,
             DataTree tree,
             MemoryLimits memory,
             @Nullable SessionTracker tracker,
@@ -30,6 +33,7 @@ public final class PeerInspection {
             List<ObserverLink> observers,
             List<Long> lagging) {
         this.clients = clients;
+        this.passwords = passwords;
         this.tree = tree;
         this.memory = memory;
         this.tracker = tracker;
@@ -41,6 +45,11 @@ public final class PeerInspection {
     /** Metrics on this server's clients, their watches, and its local sessions. */
     public ClientServiceMetrics clients() {
         return clients;
+    }
+
+    /** The session passwords that this server issues and accepts. */
+    public SessionPasswords passwords() {
+        return passwords;
     }
 
     /** The up-to-date observers that are connected to this server. */

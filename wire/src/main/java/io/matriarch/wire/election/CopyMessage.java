@@ -6,6 +6,7 @@ import io.matriarch.wire.JuteWriter;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.Provenance;
 import io.matriarch.wire.Zxid;
+import io.matriarch.wire.quorum.EnsembleSecret;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * "MCPY" int | kind int | id long, and then:
  * 0 request: first boolean
  * 1 piece:   index int | if 0: header | count int | count buffers of the snapshot | count int | count transactions
+ *            | if 0, and the sender has one: session secret string (ZAB-23)
  * 2 refusal: nothing
  * header:    currentEpoch long | snapshot zxid long | last logged long | tree bytes long | provenance | configuration string
  * </pre>
@@ -69,13 +71,21 @@ public sealed interface CopyMessage extends RepairMessage {
             out.reserveFor(2 * Integer.BYTES, snapshot);
             RecordList.encode(snapshot, out);
             RecordList.encode(records, out);
+            if (header != null && header.secret.hasValue()) {
+                out.writeString(header.secret.text());
+            }
             return out.toBytes();
         }
 
         private static Piece decode(long id, JuteReader in) {
             int index = in.readInt();
-            return new Piece(
-                    id, index, index == 0 ? Header.decode(in) : null, RecordList.decode(in), RecordList.decode(in));
+            Header header = index == 0 ? Header.decode(in) : null;
+            List<Bytes> snapshot = RecordList.decode(in);
+            List<Bytes> records = RecordList.decode(in);
+            if (header != null && in.remaining() > 0) {
+                header = header.with(EnsembleSecret.decode(in.readBuffer()));
+            }
+            return new Piece(id, index, header, snapshot, records);
         }
     }
 
@@ -106,7 +116,12 @@ public sealed interface CopyMessage extends RepairMessage {
             Zxid lastLogged,
             long treeBytes,
             Provenance provenance,
-            String configuration) {
+            String configuration,
+            EnsembleSecret secret) {
+        private Header with(EnsembleSecret other) {
+            return new Header(currentEpoch, snapshotZxid, lastLogged, treeBytes, provenance, configuration, other);
+        }
+
         private void encode(JuteWriter out) {
             out.writeLong(currentEpoch);
             out.writeLong(snapshotZxid.value());
@@ -123,7 +138,8 @@ public sealed interface CopyMessage extends RepairMessage {
                     new Zxid(in.readLong()),
                     in.readLong(),
                     Provenance.decode(in),
-                    in.readString("configuration"));
+                    in.readString("configuration"),
+                    EnsembleSecret.NONE);
         }
     }
 

@@ -127,6 +127,7 @@ public final class IncomingCopy {
     public void install() {
         Epochs epochs = zab.epochs();
         zab.configurations().seeNewer(lastSeen);
+        zab.clientService().secrets().follow("the source of its copy", header.secret());
         zab.guard().takeCopy(header.provenance());
         epochs.accept(Math.max(epochs.accepted(), header.currentEpoch()));
         incoming.install(zab.now(), Zxid.NONE);

@@ -363,6 +363,9 @@ public final class Learner implements ZabRole {
             hold(packet);
         } else if (packet.type() == PacketType.KEEPERMEMBERS && synchronization.leaderSupports(Capabilities.KEEPER)) {
             keeperMembersReceived(KeeperMembers.decode(packet.data()));
+        } else if (packet.type() == PacketType.SESSIONSECRET
+                && synchronization.leaderSupports(Capabilities.SHARES_SECRET)) {
+            synchronization.secretReceived(packet);
         } else if (broadcast != null) {
             upToDate(broadcast, packet);
         } else {

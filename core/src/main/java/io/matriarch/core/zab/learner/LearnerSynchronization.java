@@ -27,6 +27,7 @@ import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.disk.SnapshotPiece;
 import io.matriarch.wire.quorum.AckEpoch;
+import io.matriarch.wire.quorum.EnsembleSecret;
 import io.matriarch.wire.quorum.LeaderInfo;
 import io.matriarch.wire.quorum.LearnerInfo;
 import io.matriarch.wire.quorum.PacketType;
@@ -71,6 +72,7 @@ final class LearnerSynchronization {
     private boolean isLeaderOf34;
     private Provenance provenance = Provenance.unrecorded(EnsembleId.NONE);
 
+    private EnsembleSecret secret = EnsembleSecret.NONE;
     private SynchronizationBuffer buffer;
     private String method = "";
     private boolean wasTooSmall;
@@ -235,6 +237,28 @@ final class LearnerSynchronization {
         }
     }
 
+    /** Handles SESSIONSECRET. Like the provenance, the secret is stored only together with the leader's history (ZAB-23). */
+    void secretReceived(QuorumPacket packet) {
+        secret = EnsembleSecret.decode(packet.data());
+        if (hasHistory()) {
+            followSecret();
+        }
+    }
+
+    private void followSecret() {
+        zab.clientService().secrets().follow(end.toString(), secret);
+    }
+
+    /** A leader of the same ensemble may have lost the secret, or missed its retirement. */
+    private void reportSecret(EnsembleId leader) {
+        EnsembleSecret own = zab.clientService().secrets().shared();
+        boolean isSameEnsemble =
+                leader.isKnown() && leader.equals(zab.guard().provenance().ensemble());
+        if (own.hasValue() && isSameEnsemble && leaderSupports(Capabilities.SHARES_SECRET)) {
+            packets.send(link, own.packet());
+        }
+    }
+
     private void discovery(QuorumPacket packet) {
         if (packet.type() != PacketType.LEADERINFO) {
             throw new MalformedException(PacketType.name(packet.type()) + " instead of LEADERINFO");
@@ -255,6 +279,7 @@ final class LearnerSynchronization {
         if (leaderSupports(Capabilities.LIMITS_TREE)) {
             packets.send(link, MemoryReports.treeLimit(zab));
         }
+        reportSecret(info.ensemble());
         // The leader must not count an untrusted history (ZAB-R3), or an epoch that was already promised (ZAB-7.1).
         boolean isUnverified = !info.ensemble().isKnown() && zab.guard().mustCompare(end.leader());
         boolean isComparable = history.isTrusted() && !isUnverified;
@@ -358,6 +383,7 @@ final class LearnerSynchronization {
     /** ZAB-R14: stores the history, then currentEpoch, and then acknowledges NEWLEADER. */
     private void takeOver() {
         configurations.seeNewer(offered); // must be stored before a snapshot that contains it
+        followSecret();
         zab.guard().join(end.leader(), provenance);
         buffer.installSnapshot();
         buffer.logCommitted();
