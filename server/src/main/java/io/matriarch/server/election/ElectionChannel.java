@@ -26,6 +26,7 @@ import org.slf4j.LoggerFactory;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a failed write or close closes the channel, which is handled
 final class ElectionChannel extends ChannelInboundHandlerAdapter {
+    private static final int MAX_KEPT_BYTES = 2 << 20;
     private static final Logger LOG = LoggerFactory.getLogger(ElectionChannel.class);
 
     private final long id;
@@ -112,6 +113,8 @@ final class ElectionChannel extends ChannelInboundHandlerAdapter {
                 return;
             }
             received.skip(4);
+            // More pieces follow a piece of a copy. The next small frame frees the array.
+            received.keepUpTo(Math.min(2 * length, MAX_KEPT_BYTES));
             Bytes body = received.take(length);
             if (RepairMessage.isOne(body)) {
                 port.received(id, RepairMessage.decode(body));

@@ -16,6 +16,7 @@ public final class ReceiveBuffer {
 
     private static final byte[] NONE = new byte[0];
 
+    private int keptBytes = KEPT_BYTES;
     private byte[] array = NONE;
     private int start;
     private int end;
@@ -80,10 +81,16 @@ public final class ReceiveBuffer {
         if (start == end) {
             start = 0;
             end = 0;
-            if (array.length > KEPT_BYTES) {
+            if (array.length > keptBytes) {
                 array = NONE;
             }
         }
+    }
+
+    /** Sets the size up to which an empty buffer keeps its array, so that a stream of large frames need not grow it again each time. */
+    @Internal
+    public void keepUpTo(int bytes) {
+        keptBytes = Math.max(KEPT_BYTES, bytes);
     }
 
     /** Frees unused space if there is more of it than {@code spareBytes}. */
