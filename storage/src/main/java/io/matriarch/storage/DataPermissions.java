@@ -66,7 +66,7 @@ public final class DataPermissions {
         try {
             // The operator may have linked version-2 to another disk. No other link is followed.
             open.addAll(restrictTree(parent.resolve("version-2").toRealPath()));
-            for (Path aside : entries(parent, "{election-journal,session-record,aside.*,removed.[0-9]*T[0-9]*}")) {
+            for (Path aside : entries(parent, "{aside.*,removed.[0-9]*T[0-9]*}")) {
                 open.addAll(restrictTree(aside));
             }
         } catch (IOException unreadable) {

@@ -43,9 +43,9 @@ public final class InheritedOwner {
             Files.move(directory, directory.resolveSibling(prefix + number));
         }
         if (!Files.isDirectory(directory)) {
-            inherit(Files.createDirectory(directory, DataPermissions.forDirectory(directory)));
+            inherit(Files.createDirectory(directory));
         }
-        createFile(file, attributes.length > 0 ? attributes : DataPermissions.forFile(file));
+        createFile(file, attributes);
     }
 
     private static boolean isUnwritable(Path path) {
