@@ -113,6 +113,40 @@ class ScriptsIT {
         assertThat(Installation.ask(installation.port(), "srvr")).isEmpty();
     }
 
+    @Test
+    void aRelativeDataDir_getsNoSecondDatabase() throws IOException, InterruptedException {
+        Path conf = installation.file("conf/zoo.cfg");
+        Files.writeString(conf, Files.readString(conf) + "dataDir=data\n");
+        Path elsewhere = Files.createDirectory(directory.resolve("elsewhere"));
+        assertThat(installation.run("zkServer.sh", "start").exit()).isZero();
+        installation.run("zkServer.sh", "stop");
+
+        Answer refused =
+                Installation.run(installation.prepared("zkServer.sh", "start").in(elsewhere));
+        assertThat(refused.exit()).isEqualTo(1);
+        assertThat(refused.err())
+                .contains("set dataDir=" + installation.file("data").toRealPath());
+        assertThat(elsewhere.resolve("data/version-2")).doesNotExist();
+    }
+
+    @Test
+    void aPidFileThatNamesAnotherServer_isStale() throws IOException, InterruptedException {
+        assumeTrue(Files.exists(Path.of("/proc/self/cwd")), "needs Linux");
+        Path otherData = Files.createDirectory(directory.resolve("other"));
+        Path other = Files.writeString(directory.resolve("other.cfg"), "dataDir=" + otherData + "\n");
+        installation.with("MATRIARCH_CLASSES", installation.file("lib").toString());
+        assertThat(installation.run("zkServer.sh", "start").exit()).isZero();
+        try (Stream<Path> files = Files.list(installation.file("lib"))) {
+            assertThat(files).as("no second process creates a class archive").hasSize(1);
+        }
+        Files.copy(installation.file("data/zookeeper_server.pid"), otherData.resolve("zookeeper_server.pid"));
+
+        assertThat(installation.run("zkServer.sh", "stop", other.toString()).exit())
+                .isZero();
+
+        installation.awaitServing();
+    }
+
     private String runIn(Path workingDirectory, String command) throws IOException, InterruptedException {
         return Installation.run(installation.prepared("zkServer.sh", command).in(workingDirectory))
                 .out();
