@@ -58,6 +58,8 @@ data:
     initLimit=10
     syncLimit=5
     4lw.commands.whitelist=srvr,ruok,mntr,conf,isro,jrnl,peer
+    autopurge.purgeInterval=24
+    db.autocreate=false
     # Run even a single server as an ensemble, so that others can join it.
     standaloneEnabled=false
     # A pod's own DNS name might not resolve until after it starts.
@@ -66,7 +68,6 @@ data:
     server.2=matriarch-1.matriarch-servers.default.svc:2888:3888
     server.3=matriarch-2.matriarch-servers.default.svc:2888:3888
     clientPort=2181
-    autopurge.purgeInterval=24
 
 ---
 # The client service, which selects only ready servers.
@@ -115,7 +116,7 @@ metadata:
     app.kubernetes.io/name: matriarch
     app.kubernetes.io/instance: matriarch
   annotations:
-    matriarch/values: "2f4bc5cba0a77def"
+    matriarch/values: "aaf9c7061fc10b6d"
 spec:
   serviceName: matriarch-servers
   replicas: 3
@@ -141,6 +142,8 @@ spec:
           initLimit=10
           syncLimit=5
           4lw.commands.whitelist=srvr,ruok,mntr,conf,isro,jrnl,peer
+          autopurge.purgeInterval=24
+          db.autocreate=false
           # Run even a single server as an ensemble, so that others can join it.
           standaloneEnabled=false
           # A pod's own DNS name might not resolve until after it starts.
@@ -149,7 +152,6 @@ spec:
           server.2=matriarch-1.matriarch-servers.default.svc:2888:3888
           server.3=matriarch-2.matriarch-servers.default.svc:2888:3888
           clientPort=2181
-          autopurge.purgeInterval=24
         matriarch/servers: "3"
         # For annotation-based Prometheus discovery.
         prometheus.io/scrape: "true"
@@ -183,7 +185,7 @@ spec:
                     app.kubernetes.io/name: matriarch
                     app.kubernetes.io/instance: matriarch
       initContainers:
-        # A newly added server waits until it can no longer outvote the servers that have the data.
+        # An empty or newly added server waits until it can no longer outvote the servers that have the data.
         - name: may-join
           command: [may-join, "3"]
           image: "matriarch:0.4.0"

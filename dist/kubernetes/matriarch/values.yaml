@@ -28,20 +28,25 @@ maintenance: false
 # Clients connect to RELEASE:2181. Additional zoo.cfg settings follow. A 4lw.commands.whitelist here replaces the chart's, so start it
 # with srvr,ruok,mntr,conf,isro,jrnl,peer.
 # Each pod keeps the zoo.cfg that it was created with in an annotation, even if its container restarts. Do not put passwords here.
-config: |
-  autopurge.purgeInterval=24
+# The chart sets autopurge.purgeInterval=24, unless you set it here.
+config: ""
 
 # TLS for clients, on port 2281: the name of a secret with tls-combined.pem (key and certificates) and ca.crt. cert-manager writes it with
 # additionalOutputFormats CombinedPEM and privateKey.encoding PKCS8. Client certificates are required unless config has ssl.clientAuth=none.
 tls:
   secret: ""
-  # If true, the servers do not open the plaintext port, 2181, and the admin port offers no snapshot or restore.
+  # If true, the servers require TLS between them and do not open port 2181, and the admin port offers no snapshot or restore.
   # To keep those, set admin.snapshot.enabled and admin.restore.enabled in config. zkCli.sh needs TLS settings even inside a pod.
   only: false
+  # TLS between servers: none, accept, prefer or require. If empty, it is require with tls.only, and otherwise none. The certificate must
+  # name *.RELEASE-servers.NAMESPACE.svc, and allow server and client use. In a running release, change this by one stage per upgrade.
+  quorum: ""
 
 # SASL for clients: the name of a secret with jaas.conf, whose Server section lists the users or the server's Kerberos keytab.
 login:
   secret: ""
+  # Clients must log in, unless this is false. Use false only while you give existing clients their credentials.
+  required:
 
 storage:
   size: 8Gi

@@ -11,6 +11,17 @@
 {{- if and .Values.tls.only (regexMatch "(?m)^\\s*(clientPort\\s*[=: ]|client\\.portUnification\\s*[=: ]\\s*true)" .Values.config) }}
 {{- fail "tls.only is true, but config opens a plaintext port: remove clientPort and client.portUnification from config" }}
 {{- end }}
+{{- $zooCfg := include "zooCfg" . }}
+{{- $quorumTls := include "wantedQuorumTls" . }}
+{{- if and (ne $quorumTls "none") (not .Values.tls.secret) }}
+{{- fail (printf "tls.quorum is %s, but tls.secret is not set" $quorumTls) }}
+{{- end }}
+{{- if and (ne $quorumTls "none") (ne $quorumTls (include "quorumTls" $zooCfg)) }}
+{{- fail (printf "TLS between servers must be '%s', but config changes it to '%s': remove sslQuorum and portUnification from config, and use tls.quorum instead" $quorumTls (include "quorumTls" $zooCfg)) }}
+{{- end }}
+{{- if and .Values.login.secret (ne (toString .Values.login.required) "false") (not (include "requiresLogin" $zooCfg)) }}
+{{- fail "login.secret is set, but config admits clients without a login: remove enforce.auth.enabled from config, or set login.required=false" }}
+{{- end }}
 {{- with dig "limits" "memory" "" (.Values.resources | default dict) }}
 {{- $heap := include "heapMegabytes" $ | int }}
 {{- $needed := add $heap 128 }}
@@ -40,6 +51,24 @@
 {{- end }}
 {{- end }}
 
+{{- /* Rejects a change of security settings that would lock out running servers or clients. Takes the root and a pod's zoo.cfg. */}}
+{{- define "checkSecurity" }}
+{{- $next := include "zooCfg" .root }}
+{{- $values := .root.Values }}
+{{- $stages := list "none" "accept" "prefer" "require" }}
+{{- $ranks := dict "none" 0 "accept" 1 "prefer" 2 "require" 3 }}
+{{- $from := get $ranks (include "quorumTls" .running) }}
+{{- $to := get $ranks (include "quorumTls" $next) }}
+{{- if and (gt (max (sub $to $from) (sub $from $to)) 1) (gt (int $values.replicas) 1) (not $values.allowQuorumLoss) }}
+{{- $step := index $stages (gt $to $from | ternary (add1 $from) (sub $from 1)) }}
+{{- fail (printf "TLS between servers would change from '%s' to '%s', so updated servers could not reach the others: upgrade with tls.quorum=%s first, and wait until all pods are updated and ready. The order is none, accept, prefer, require. The certificate in tls.secret must name *.%s-servers.%s.svc" (index $stages $from) (index $stages $to) $step .root.Release.Name .root.Release.Namespace) }}
+{{- end }}
+{{- $isOptional := and (include "setting" (list .running "authProvider.sasl")) (not (include "requiresLogin" .running)) }}
+{{- if and $values.login.secret $isOptional (kindIs "invalid" $values.login.required) (not (include "requiresLogin" $values.config)) }}
+{{- fail "login.secret requires a login, but the running servers admit clients without one: set login.required=true if all clients log in, or login.required=false until they do" }}
+{{- end }}
+{{- end }}
+
 {{- /* Rejects an upgrade that would lose data or the quorum. Tools that only render the chart rely on may-join and may-stop alone. */}}
 {{- define "checkUpgrade" }}
 {{- $replicas := int .Values.replicas }}
@@ -48,6 +77,11 @@
 {{- /* "kubectl scale" changes the number of pods, but not the membership. */}}
 {{- $former := dig "metadata" "annotations" "matriarch/servers" .spec.replicas .spec.template | int | default $replicas }}
 {{- $ready := int .status.readyReplicas }}
+{{- range $ordinal := until $former }}
+{{- with dig "metadata" "annotations" "matriarch/zoo.cfg" "" (lookup "v1" "Pod" $.Release.Namespace (printf "%s-%d" $.Release.Name $ordinal)) }}
+{{- include "checkSecurity" (dict "root" $ "running" .) }}
+{{- end }}
+{{- end }}
 {{- if ne $replicas $former }}
 {{- /* Majorities of memberships that differ by two servers need not overlap, so one could lack the latest writes. */}}
 {{- $sizes := list $former }}

@@ -59,7 +59,7 @@ spec:
                   matchLabels: {{- include "labels" . | nindent 20 }}
       {{- if not .Values.maintenance }}
       initContainers:
-        # A newly added server waits until it can no longer outvote the servers that have the data.
+        # An empty or newly added server waits until it can no longer outvote the servers that have the data.
         - name: may-join
           command: [may-join, {{ .Values.founders | quote }}]
           {{- include "containerSettings" . | nindent 10 }}

@@ -47,6 +47,13 @@ class ValuesTest(unittest.TestCase):
             self.assertIn(EVERYTHING["extraVolumeMounts"][0], container["volumeMounts"])
         self.assertIsNone(call("GET", "/apis/apps/v1/namespaces/default/statefulsets/zk"))
 
+    def test_config_keeps_the_protective_settings(self):
+        command = 'helm template zk "$CHART" --show-only templates/config.yaml --set tls.secret=tls,tls.only=true,login.secret=login'
+        lines = sh(f"{command} --set config=maxClientCnxns=9").split()
+        for line in ("autopurge.purgeInterval=24", "db.autocreate=false", "sslQuorum=true", "enforce.auth.enabled=true"):
+            self.assertIn(line, lines)
+        self.assertNotIn("autopurge.purgeInterval=24", sh(f"{command} --set config=autopurge.purgeInterval=1"))
+
     def test_monitoring_objects(self):
         rendered = sh('helm template zk "$CHART" --set monitoring.podMonitor=true,monitoring.rules=true,monitoring.labels.release=ops')
         self.assertEqual(rendered.count("release: ops"), 2)
@@ -58,6 +65,10 @@ class ValuesTest(unittest.TestCase):
             "replicas=three": "replicas",
             "tls.only=true": "tls.secret",
             "tls.secret=tls,tls.only=true,config=clientPort=2181": "plaintext",
+            "tls.quorum=accept": "tls.secret",
+            "tls.secret=tls,tls.only=true,config=sslQuorum=false": "sslQuorum",
+            "tls.secret=tls,tls.only=true,config=portUnification: true": "portUnification",
+            "login.secret=login,config=enforce.auth.enabled=false": "login.required",
             "heapMegabytes=1024": "1152Mi",
             "heapMegabytes=2g,resources.limits.memory=2G": "2176Mi",
             "jvmOptions={-Xmx2g}": "heapMegabytes",

@@ -1,6 +1,7 @@
 package io.matriarch.dist;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.MatriarchServer;
@@ -16,6 +17,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -32,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 class StatefulSetScriptsTest {
     private final Map<Integer, MatriarchServer> servers = new HashMap<>();
     private final List<ContainerScript> scripts = new ArrayList<>();
+    private final List<String> settings = new ArrayList<>();
     private int quorumPort;
     private int electionPort;
     private int adminPort;
@@ -71,8 +76,10 @@ class StatefulSetScriptsTest {
                 "syncLimit=5",
                 "forceSync=no",
                 "standaloneEnabled=false",
+                "db.autocreate=false",
                 "admin.serverAddress=127.0.0." + id,
                 "admin.serverPort=" + adminPort));
+        lines.addAll(settings);
         for (int other = 1; other <= size; other++) {
             lines.add("server.%d=127.0.0.%d:%d:%d".formatted(other, other, quorumPort, electionPort));
         }
@@ -80,10 +87,17 @@ class StatefulSetScriptsTest {
         return Files.move(next, volume(id).resolve("zoo.cfg"), StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /** Starts servers in an ensemble of {@code size}, and waits until they serve. */
+    private void launch(int size, int id) throws IOException {
+        servers.put(id, MatriarchServer.start(ServerConfig.load(configure(id, size))));
+    }
+
+    /** Starts servers in an ensemble of {@code size}, lets empty ones vote, and waits until they serve. */
     private void start(int size, int... ids) throws Exception {
         for (int id : ids) {
-            servers.put(id, MatriarchServer.start(ServerConfig.load(configure(id, size))));
+            if (Files.notExists(volume(id).resolve("version-2"))) {
+                Files.writeString(Files.createDirectories(volume(id)).resolve("initialize"), "");
+            }
+            launch(size, id);
         }
         for (int id : ids) {
             assertThat(servers.get(id).awaitServing(Duration.ofSeconds(60))).isTrue();
@@ -114,10 +128,64 @@ class StatefulSetScriptsTest {
     }
 
     @Test
-    void coldStart_admitsFoundersAndServersWithData() throws Exception {
-        assertThat(run(3, 3, "may-join", "3").exitCode()).isZero();
+    void coldStart_admitsServersWithData() throws Exception {
         leaveData(3);
         assertThat(run(3, 3, "may-join", "1").exitCode()).isZero();
+        assertThat(volume(3).resolve("initialize")).doesNotExist();
+    }
+
+    @Test
+    void emptyFounders_foundAnEnsembleOnceAllHaveAnswered() throws Exception {
+        Map<Integer, ContainerScript> waiting = new HashMap<>();
+        for (int id = 1; id <= 2; id++) {
+            waiting.put(id, run(id, 3, "may-join", "3"));
+            waiting.get(id).awaitWaiting("because they may have data");
+        }
+        waiting.put(3, run(3, 3, "may-join", "3"));
+
+        // As a kubelet does, start each server when its script has exited.
+        await().atMost(Duration.ofSeconds(60)).until(() -> {
+            for (int id = 1; id <= 3; id++) {
+                if (!servers.containsKey(id) && !waiting.get(id).process().isAlive()) {
+                    assertThat(waiting.get(id).exitCode()).isZero();
+                    launch(3, id);
+                }
+            }
+            return servers.size() == 3;
+        });
+        for (MatriarchServer server : servers.values()) {
+            assertThat(server.awaitServing(Duration.ofSeconds(60))).isTrue();
+        }
+    }
+
+    @Test
+    void twoLostVolumes_neverFoundAnotherEnsemble() throws Exception {
+        settings.addAll(List.of("clientPort=0", "clientPortAddress=127.0.0.1"));
+        start(3, 1, 2, 3);
+        try (ZooKeeper client = new ZooKeeper("127.0.0.1:" + servers.get(1).clientPort(), 30_000, event -> {})) {
+            client.create("/data", new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        }
+        stop(1, 2, 3);
+        for (int id = 2; id <= 3; id++) {
+            Files.move(volume(id), root.resolve("lost" + id));
+        }
+        ContainerScript second = run(2, 3, "may-join", "3");
+        ContainerScript third = run(3, 3, "may-join", "3");
+        second.awaitWaiting("may have data: 1.");
+        third.awaitWaiting("may have data: 1.");
+
+        launch(3, 1);
+        second.awaitWaiting("these servers have data: 1, and these are empty too: 3");
+        assertThat(List.of(volume(2), volume(3))).noneMatch(volume -> Files.exists(volume.resolve("initialize")));
+    }
+
+    @Test
+    void oneLostVolume_joinsTheLeaderWithoutAVote() throws Exception {
+        start(3, 1, 2);
+        assertThat(run(3, 3, "may-join", "3").exitCode()).isZero();
+        assertThat(volume(3).resolve("initialize")).doesNotExist();
+        launch(3, 3);
+        assertThat(servers.get(3).awaitServing(Duration.ofSeconds(60))).isTrue();
     }
 
     @Test
@@ -126,6 +194,7 @@ class StatefulSetScriptsTest {
         second.awaitWaiting("server 1 is serving");
         start(1, 1);
         assertThat(second.exitCode()).isZero();
+        assertThat(volume(2).resolve("initialize")).exists();
 
         ContainerScript third = run(3, 3, "may-join", "1");
         third.awaitWaiting("server 1 has server 2");
