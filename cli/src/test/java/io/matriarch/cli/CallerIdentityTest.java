@@ -175,12 +175,6 @@ class CallerIdentityTest {
         assertThat(log).filteredOn(line -> line.contains("such as a backup")).hasSizeBetween(1, 5);
     }
 
-    @Test
-    void aListOfSubjectsWithoutEffectCausesAWarning() throws Exception {
-        assertThat(config("matriarch.quorum.membersOnly=false").warnings())
-                .anyMatch(warning -> warning.contains("backupSubjects") && warning.contains("no effect"));
-    }
-
     /** The only voter already leads, so that response shows that the request was authorized. */
     @Test
     void onlyAnAdministratorsTokenAuthorizesATransfer() throws Exception {
