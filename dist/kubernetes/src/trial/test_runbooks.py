@@ -82,7 +82,7 @@ class RunbookTest(ReleaseTest):
             kubectl create secret generic zk-login --from-file=jaas.conf,client""")
         self.install("tls.secret=zk-tls,login.secret=zk-login,login.required=false,backup.enabled=true")
         self.assertIn("tls.quorum=accept", upgrade("tls.only=true", fails=True))
-        self.assertIn("login.required=true", upgrade("login.required=null", fails=True))
+        self.assertIn("login.required=true", sh('helm upgrade zk "$CHART" --set tls.secret=zk-tls,login.secret=zk-login', fails=True))
         sh(runbook("Enabling TLS between servers")[0])
         settle()
         self.writer.await_writes()
