@@ -106,6 +106,24 @@ elif [ -n "${ZOO_MY_ID:-}" ] && [ -r "$myid" ] && [ "$(< "$myid")" != "$id" ]; t
     say "ignoring the id $id from ZOO_MY_ID, because $myid contains $(< "$myid"); check that the right volume is mounted"
 fi
 
+has_log() { [ -n "$(find "$1/version-2/" -maxdepth 1 -name 'log.*' 2> /dev/null)" ]; }
+# Whether the user has mounted the directory. Container engines name an anonymous volume with 64 hexadecimal digits.
+outlives_container() {
+    local mount
+    mount=$(findmnt --raw --noheadings --output TARGET,FSROOT --target "$1" 2> /dev/null) &&
+        [[ $mount != '/ '* && ! $mount =~ /[0-9a-f]{64}(/_data)?$ ]]
+}
+# Deviation: if only the snapshots are on a volume, the official image loses the latest writes with the container.
+log_directory() {
+    if has_log "$ZOO_DATA_LOG_DIR"; then
+        echo "$ZOO_DATA_LOG_DIR"
+    elif has_log "$ZOO_DATA_DIR" || { outlives_container "$ZOO_DATA_DIR" && ! outlives_container "$ZOO_DATA_LOG_DIR"; }; then
+        echo "$ZOO_DATA_DIR"
+    else
+        echo "$ZOO_DATA_LOG_DIR"
+    fi
+}
+
 config=$ZOO_CONF_DIR/zoo.cfg
 if [ ! -f "$config" ]; then
     [ -w "$ZOO_CONF_DIR" ] || fail "user $(id -u) cannot write $config; mount a zoo.cfg, or a directory that is writable by this user"
@@ -120,7 +138,7 @@ if [ ! -f "$config" ]; then
     done
     {
         echo "dataDir=$ZOO_DATA_DIR"
-        echo "dataLogDir=$ZOO_DATA_LOG_DIR"
+        echo "dataLogDir=$(log_directory)"
         echo "tickTime=$ZOO_TICK_TIME"
         echo "initLimit=$ZOO_INIT_LIMIT"
         echo "syncLimit=$ZOO_SYNC_LIMIT"

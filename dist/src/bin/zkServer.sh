@@ -5,6 +5,7 @@
 # - start returns when clients can connect, or after 60 s, and stop when the process has exited. ZooKeeper's report success after 1 s.
 # - An unknown command, a failed stop and a failed deletion in zkCleanup.sh exit with an error.
 # - There is no JMX agent on a random port, and no heap dump when out of memory, unless you set them in SERVER_JVMFLAGS.
+# - JMXPORT needs a value for JMXAUTH. ZooKeeper's default lets anyone who reaches the port control the JVM.
 # - A failed start prints the end of the log, and removes the PID file. A PID file that names another process is treated as stale.
 # - The default heap shrinks to fit a memory limit. Other users have no access to a new log directory.
 # - Without a logback.xml, start logs to a rolling .log file, not to the .out file. JMXLOG4J has no effect.
@@ -344,6 +345,15 @@ trial() {
     exec "$ZOOBINDIR/matriarch" server "$ZOOCFG"
 }
 
+require_jmx_choice() {
+    [ "${JMXDISABLE:-false}" = false ] && [ -n "${JMXPORT:-}" ] && [ -z "${JMXAUTH:-}" ] || return 0
+    case "${SERVER_JVMFLAGS:-} ${JVMFLAGS:-}" in *-Dcom.sun.management.jmxremote.authenticate=*) return ;; esac
+    echo "JMXPORT=$JMXPORT would let anyone who reaches that port read all data and control the server." \
+        "Set JMXAUTH=true to require a login, or JMXAUTH=false if a firewall protects the port." >&2
+    exit 2
+}
+
+case ${1:-} in start | start-foreground | restart | print-cmd) require_jmx_choice ;; esac
 case ${1:-} in start | stop | restart | status) enter_server_directory ;; esac
 if [ -n "${ZOO_DATADIR_AUTOCREATE_DISABLE:-}" ] && [ "${1:-}" != stop ]; then
     require_directory data "$data"

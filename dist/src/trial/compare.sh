@@ -100,7 +100,8 @@ server_case() {
     client_port || serves=
     variable JMXDISABLE true false false
     variable JMXPORT 9999
-    variable JMXAUTH false
+    # Deliberate: Matriarch refuses JMXPORT without JMXAUTH.
+    variables+=(JMXAUTH=false)
     variable JMXSSL false
     variable JMXLOG4J false
     variable JMXHOSTNAME 127.0.0.1

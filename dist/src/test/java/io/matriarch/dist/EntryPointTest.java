@@ -74,6 +74,29 @@ class EntryPointTest {
         assertThat(root.resolve("DATA/myid")).hasContent("2");
     }
 
+    /** Each mount is the output of findmnt: the mount point and the mounted directory. ID stands for the name of an anonymous volume. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+                    /data /docker/volumes/data/_data | /datalog /docker/volumes/ID/_data  |          | DATA
+                    /data /srv/zk                    | /datalog /containers/ID/volumes/ID |          | DATA
+                    /data /                          | / /                                |          | DATA
+                    /data /srv/zk                    | /datalog /docker/volumes/log/_data |          | DATA_LOG
+                    /data /docker/volumes/ID/_data   | /datalog /docker/volumes/ID/_data  |          | DATA_LOG
+                    /data /srv/zk                    | /datalog /docker/volumes/ID/_data  | DATA_LOG | DATA_LOG
+                    /data /srv/zk                    | /datalog /docker/volumes/log/_data | DATA     | DATA
+                    """)
+    void transactionLog_staysWhereItIs_orOutlivesTheContainerLikeTheSnapshots(
+            String data, String log, String existing, String expected) throws Exception {
+        String findmnt = "findmnt() { case $* in *DATA_LOG) echo '%s' ;; *) echo '%s' ;; esac; }".formatted(log, data);
+        hook("mounts.envsh", findmnt.replace("ID", "5e".repeat(32)), true);
+        if (existing != null) {
+            Files.createFile(Files.createDirectory(root.resolve(existing).resolve("version-2"))
+                    .resolve("log.1"));
+        }
+        assertThat(run("ZOO_MY_ID=1")).as(output).isZero();
+        assertThat(Files.readAllLines(root.resolve("CONF/zoo.cfg"))).contains("dataLogDir=" + root.resolve(expected));
+    }
+
     @Test
     void existingFiles_areKept_andAnotherIdIsReported() throws Exception {
         Files.writeString(root.resolve("CONF/zoo.cfg"), "tickTime=1");

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
@@ -175,11 +176,24 @@ class ScriptsIT {
         Files.writeString(installation.file("conf/java.env"), "SERVER_JVMFLAGS=\"-Da=1 $SERVER_JVMFLAGS\"\n");
         Files.writeString(installation.file("conf/zookeeper-env.sh"), "[[ -n $a ]] || ZOO_LOG_DIR=/x\\ y\n");
         installation.with("ZK_SERVER_HEAP", "123").with("JVMFLAGS", "-Db=2").with("JMXPORT", "9999");
+        installation.with("JMXAUTH", "false");
         Answer answer = installation.run("zkServer.sh", "print-cmd");
         assertThat(answer.err()).contains("ZooKeeper remote JMX Port set to 9999");
         assertThat(answer.out())
                 .contains("'-Xmx123m' '-Da=1' '-Db=2'", "'-Dzookeeper.log.dir=/x y'", "jmxremote.port=9999'")
                 .endsWith("QuorumPeerMain' '" + installation.file("bin/../conf/zoo.cfg") + "' \n");
+    }
+
+    @Test
+    void remoteJmxWithoutALogin_mustBeAskedFor() throws IOException, InterruptedException {
+        installation.with("JMXPORT", "9999");
+        for (String command : List.of("print-cmd", "start", "restart", "start-foreground")) {
+            Answer answer = installation.run("zkServer.sh", command);
+            assertThat(answer.exit()).as(command).isEqualTo(2);
+            assertThat(answer.err()).contains("JMXAUTH=true", "JMXAUTH=false");
+        }
+        installation.with("SERVER_JVMFLAGS", "-Dcom.sun.management.jmxremote.authenticate=true");
+        assertThat(installation.run("zkServer.sh", "print-cmd").exit()).isZero();
     }
 
     @Test
