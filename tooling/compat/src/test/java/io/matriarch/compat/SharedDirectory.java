@@ -65,6 +65,9 @@ final class SharedDirectory {
     static int takeTurns(EnsembleProcess ensemble, List<Flavor> turns, List<Handover> handovers, Beside beside)
             throws Exception {
         ServerProcess server = ensemble.server(1);
+        if (turns.get(0) != Flavor.APACHE) {
+            server.useZooKeeperPasswords();
+        }
         server.startAs(turns.get(0));
         server.awaitServing(Clients.SERVING_BOUND);
         // A starting standalone ZooKeeper server can leave a connection open without a reply (NullPointerException in

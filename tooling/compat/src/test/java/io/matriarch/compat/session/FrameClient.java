@@ -13,11 +13,16 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** A client that does nothing by itself: it sends what it is told, and shows what comes back in the order it came. */
 public final class FrameClient implements AutoCloseable {
     static final int TIMEOUT_MILLIS = 10_000;
     private static final int ERR_AT = 12;
+
+    /** The last password of each session that a FrameClient has opened. */
+    private static final Map<Long, Bytes> PASSWORDS = new ConcurrentHashMap<>();
 
     private final RawConnection connection;
     private long sessionId;
@@ -40,18 +45,27 @@ public final class FrameClient implements AutoCloseable {
         return connects(0, readOnly);
     }
 
-    /** Asks to go on with a session; answers what became of it. */
+    /** Resumes a session, and returns the outcome. The password of another client's session is derived from its ID. */
     String resumes(long session, boolean readOnly) throws IOException {
         return connects(session, readOnly);
     }
 
     private String connects(long session, boolean readOnly) throws IOException {
-        ConnectResponse response = connection.connect(
-                new ConnectRequest(0, 0, TIMEOUT_MILLIS, session, SessionPassword.of(session), true, readOnly));
+        ConnectResponse response = connection.connect(new ConnectRequest(
+                0,
+                0,
+                TIMEOUT_MILLIS,
+                session,
+                PASSWORDS.getOrDefault(session, SessionPassword.of(session)),
+                true,
+                readOnly));
         if (response == null) {
             return "closed";
         }
         sessionId = response.sessionId();
+        if (response.timeoutMillis() > 0 && (session == 0 || PASSWORDS.containsKey(session))) {
+            PASSWORDS.put(sessionId, response.passwd());
+        }
         String what = response.timeoutMillis() <= 0 ? "expired" : session == 0 ? "granted" : "resumed";
         return what + (response.readOnly() ? " read-only" : "");
     }

@@ -7,6 +7,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -101,6 +102,15 @@ public final class ServerProcess implements AutoCloseable {
     public void startAs(Flavor other) {
         flavor = other;
         start();
+    }
+
+    /** Configures the documented step that lets sessions survive a change to ZooKeeper. Call it once, before a start. */
+    public void useZooKeeperPasswords() throws IOException {
+        Path file = Files.writeString(directory().resolve("session-secrets").toAbsolutePath(), "zookeeper\n");
+        Files.writeString(
+                directory().resolve("zoo.cfg"),
+                "\nmatriarch.session.secretFile=" + file + "\n",
+                StandardOpenOption.APPEND);
     }
 
     /** Sends SIGKILL and waits for the process to exit. */
