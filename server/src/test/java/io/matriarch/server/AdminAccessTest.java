@@ -173,6 +173,28 @@ class AdminAccessTest {
     }
 
     @Test
+    void aClientThatNamesItselfInTheRootsAclGainsNoOtherZnode() throws Exception {
+        start();
+        byte[] empty = backup();
+        BlockingClient other = connect("other");
+        other.ask(create("/private", EPHEMERAL, new Acl(Permission.ALL, digest("other"))));
+        connect("owner").ask(new Request.SetAcl("/", List.of(world(Permission.READ), owner(Permission.ALL)), -1));
+
+        assertThat(get("snapshot", OWNER).body()).contains("superDigest").doesNotContain("confidential");
+        assertThat(get("dump", OWNER).body()).contains("hidden_entries").doesNotContain("/private");
+        assertThat(restore(empty, OWNER)).isEqualTo(403);
+
+        other.ask(new Request.SetAcl(
+                "/private", List.of(new Acl(Permission.ALL, digest("other")), owner(Permission.READ)), -1));
+        assertThat(get("dump", OWNER).body()).contains("/private");
+        assertThat(status("snapshot", OWNER)).as("the ACL hides a hash").isEqualTo(403);
+        other.ask(new Request.SetAcl("/private", List.of(owner(Permission.READ | Permission.ADMIN)), -1));
+        assertThat(get("snapshot", OWNER).body()).contains("confidential");
+        assertThat(restore(empty, OWNER)).isEqualTo(403);
+        assertThat(restore(empty, SUPER)).isEqualTo(200);
+    }
+
+    @Test
     void theSessionRecordSurvivesARestartAndIsGuardedLikeASnapshot() throws Exception {
         start();
         BlockingClient owner = connect("owner");

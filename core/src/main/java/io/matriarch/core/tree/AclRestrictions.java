@@ -91,6 +91,11 @@ public final class AclRestrictions {
         return limited;
     }
 
+    /** Returns each distinct ACL of the tree. */
+    public Stream<List<Acl>> acls() {
+        return all.get();
+    }
+
     /** Returns the ids of the {@code ip} scheme that occur in any ACL. If there are many, this reads all ACLs and may repeat an id. */
     public Stream<Id> addresses() {
         return unindexed == 0

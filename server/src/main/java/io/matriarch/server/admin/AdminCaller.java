@@ -4,6 +4,7 @@ import io.matriarch.core.isolation.IsolationPolicy;
 import io.matriarch.core.isolation.IsolationRule;
 import io.matriarch.core.peer.PeerInspection;
 import io.matriarch.core.request.AclChecks;
+import io.matriarch.core.request.acl.AccessControl;
 import io.matriarch.core.request.acl.OperatorAccess;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.Znode;
@@ -31,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  * The caller of an admin request, and the policy that the admin port never gives a caller more than the client port would (SURFACE-4).
  *
  * <p>An <em>administrator</em> is the super user, or an identity to which the root's ACL grants all permissions by name. Administrators
- * are exempt from the policy. Methods that take a tree must be called on the event loop. None of them scans the tree.
+ * are admitted from any host. Only the super user also bypasses the ACLs of znodes, because the default ACL of the root lets any client
+ * name itself there. Methods that take a tree must be called on the event loop. None of them scans the znodes.
  *
  * <p>With {@code matriarch.isolation}, {@link CallerAccess} decides instead. The root's ACL, the whitelist and {@code
  * admin.enforceClientAccess} then exempt nobody.
@@ -43,7 +45,7 @@ final class AdminCaller {
     private static final String REMEDY = "Send 'Authorization: digest USER:PASSWORD' for the super user"
             + " (DigestAuthenticationProvider.superDigest) or for a user to whom the ACL of / grants all permissions by name,"
             + " or present such a user's client certificate over HTTPS. SASL does not identify a caller on this port."
-            + " admin.enforceClientAccess=false disables this check.";
+            + " Only the super user bypasses the ACLs of other znodes. admin.enforceClientAccess=false disables this check.";
 
     private static final String ISOLATED = "applications are isolated, and the caller is not an administrator";
     private static final String ISOLATED_FROM_MONITORING = ISOLATED + " or a monitor";
@@ -180,6 +182,14 @@ final class AdminCaller {
         return !config.admin().enforcesClientAccess() || access.isAdministrator(aclOf(tree, "/"), identities);
     }
 
+    /** Whether the ACLs of znodes do not limit what the caller may see or replace. */
+    boolean bypassesAcls() {
+        if (isIsolated()) {
+            return role().mayAdminister();
+        }
+        return !config.admin().enforcesClientAccess() || AccessControl.isAdministrator(IsolationPolicy.OFF, identities);
+    }
+
     /** Whether the caller is exempt, or could send the four-letter word to a client port. Such words need no authentication. */
     boolean isExempt(DataTree tree, @Nullable String word) {
         return isExempt(tree) || (!isIsolated() && canSend(word));
@@ -271,25 +281,39 @@ final class AdminCaller {
     /** Returns why the caller may not read the whole database, or null if it may. */
     @Nullable
     String whyNotReadAll(DataTree tree) {
-        if (isIsolated() || isExempt(tree)) {
+        if (isIsolated() || bypassesAcls()) {
             return whyNotAdminister();
         }
-        return checksAcls() && tree.aclRestrictions().hasConfidential()
-                ? "ACLs restrict reading some znodes"
-                : whyNotAdmitted();
+        boolean isOpen = !checksAcls() || !tree.aclRestrictions().hasConfidential();
+        return whyNotAll(tree, isOpen, this::maySeeWhole, "ACLs restrict reading some znodes");
+    }
+
+    /** A client sees the password hashes in an ACL only with the permission to change it (CLIENT-6.4). */
+    private boolean maySeeWhole(List<Acl> acl) {
+        boolean hasHash =
+                acl.stream().anyMatch(entry -> "digest".equals(entry.id().scheme()));
+        return has(Permission.READ | (hasHash ? Permission.ADMIN : 0), acl);
+    }
+
+    /** Decides for an operation on all znodes. Only an administrator can make the event loop read every ACL. */
+    private @Nullable String whyNotAll(DataTree tree, boolean isOpen, Predicate<List<Acl>> permits, String reason) {
+        if (isExempt(tree)) {
+            return isOpen || tree.aclRestrictions().acls().allMatch(permits) ? null : reason;
+        }
+        return isOpen ? whyNotAdmitted() : reason;
     }
 
     /** Returns why the caller may not change or delete arbitrary znodes, or null if it may. */
     @Nullable
     String whyNotChangeAll(DataTree tree) {
-        if (isIsolated() || isExempt(tree)) {
+        if (isIsolated() || bypassesAcls()) {
             return whyNotAdminister();
         }
         // The configuration znode is read-only in every tree, and the server maintains its data.
         int reserved = aclOf(tree, DataTree.CONFIG).equals(Acl.READ) && tree.aclUses(Acl.READ) == 1 ? 1 : 0;
-        return checksAcls() && tree.aclRestrictions().limitedCount() > reserved
-                ? "ACLs restrict changing some znodes"
-                : whyNotAdmitted();
+        boolean isOpen = !checksAcls() || tree.aclRestrictions().limitedCount() <= reserved;
+        Predicate<List<Acl>> permits = acl -> has(Permission.ALL, acl) || (reserved > 0 && acl.equals(Acl.READ));
+        return whyNotAll(tree, isOpen, permits, "ACLs restrict changing some znodes");
     }
 
     /** Returns why the caller may not replace {@code tree} with {@code uploaded}, or null if it may. */
@@ -299,7 +323,7 @@ final class AdminCaller {
         boolean grantsReconfig = config.isReconfigEnabled()
                 && !has(Permission.ADMIN, before)
                 && !before.equals(aclOf(uploaded, DataTree.CONFIG));
-        if (grantsReconfig && !isExempt(tree)) {
+        if (grantsReconfig && !bypassesAcls()) {
             return "the snapshot changes the ACL of " + DataTree.CONFIG + ", which controls reconfiguration";
         }
         String reason = whyNotChangeAll(tree);
@@ -333,9 +357,9 @@ final class AdminCaller {
      * @param word the four-letter word that lists the same paths without any check
      */
     Predicate<String> visiblePaths(DataTree tree, String word) {
-        if (isExempt(tree, word)) {
+        if (bypassesAcls() || (!isIsolated() && canSend(word))) {
             return path -> true;
-        } else if (whyNotAdmitted() != null) {
+        } else if (!isExempt(tree) && whyNotAdmitted() != null) {
             return path -> false;
         } else if (!tree.aclRestrictions().hasUnreadable()) {
             return path -> true;

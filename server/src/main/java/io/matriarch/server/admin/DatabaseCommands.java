@@ -186,7 +186,7 @@ final class DatabaseCommands {
     private static Predicate<DataTree> snapshotCheck(AdminCaller caller, DataTree tree) {
         if (caller.isIsolated()) {
             return caller::isExempt;
-        } else if (caller.isExempt(tree) || !caller.checksAcls()) {
+        } else if (caller.bypassesAcls() || !caller.checksAcls()) {
             return later -> true;
         }
         AclRestrictions restrictions = tree.aclRestrictions();

@@ -90,7 +90,7 @@ final class SessionHistoryCommand {
         DataTree tree = now.inspection().tree();
         ServerConfig config = now.config();
         AdminCaller caller = AdminCaller.asClient(config, now, request);
-        BiPredicate<String, List<Acl>> mayRead = caller.isExempt(tree) ? null : caller.role()::mayRead;
+        BiPredicate<String, List<Acl>> mayRead = caller.bypassesAcls() ? null : caller.role()::mayRead;
         Zxid upTo = tree.lastApplied();
         boolean isAlive = tree.hasSession(session);
         long queuedNanos = System.nanoTime();
