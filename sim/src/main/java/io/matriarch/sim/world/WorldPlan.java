@@ -28,6 +28,8 @@ import io.matriarch.sim.time.RandomSource;
 import io.matriarch.storage.SnapshotCompression;
 import io.matriarch.storage.StorageOptions;
 import io.matriarch.wire.ServerId;
+import io.matriarch.wire.quorum.EnsembleSecret;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -621,10 +623,17 @@ record WorldPlan(
         return variant > 1 || (variant == 1 && sid % 2 == 1);
     }
 
-    /** A third of the runs without ZooKeeper servers are in the middle of a change of the session secret. Scripted runs have none. */
+    /**
+     * A third of the runs without ZooKeeper servers are in the middle of a change of the session secret, and a third generate one. Scripted
+     * runs have none.
+     */
     private SessionPasswords passwordsOf(int sid) {
-        if (!apache.isEmpty() || meanFaultNanos / MILLI % 3 != 1) {
+        long variant = apache.isEmpty() ? meanFaultNanos / MILLI % 3 : 0;
+        if (variant == 0) {
             return SessionPasswords.DERIVABLE;
+        } else if (variant == 2) {
+            return SessionPasswords.generated(
+                    ByteBuffer.allocate(EnsembleSecret.VALUE_BYTES).putInt(sid).array());
         }
         return new SessionPasswords(sid % 2 == 0 ? List.of("new", "old") : List.of("old", "new"));
     }

@@ -56,7 +56,7 @@ final class LearnerLink {
     Long directory;
 
     private @Nullable Provenance sentProvenance;
-    /** The session secret that the learner has reported, and the one that it was last sent (ZAB-22). */
+    /** The session secret that the learner has reported, and the one that it was last sent (ZAB-23). */
     EnsembleSecret reportedSecret = EnsembleSecret.NONE;
 
     EnsembleSecret sentSecret = EnsembleSecret.NONE;
