@@ -4,11 +4,8 @@ import io.matriarch.cli.check.Release;
 import io.matriarch.server.config.ConfigCheck;
 import io.matriarch.server.config.ConfigLine;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,19 +19,11 @@ import org.jspecify.annotations.Nullable;
 record ReleaseDefault(Release since, String property, String value, String behavior) {
     private static final String PREFIX = "zookeeper.";
 
-    private static final String REVERSE_DNS = "zookeeper.ssl.quorum.allowReverseDnsLookup";
-
-    /** In FIPS mode, these releases leave host names to the JDK, which never uses reverse DNS. */
-    private static final ReleaseDefault REVERSE_DNS_IN_FIPS_MODE =
-            row("3.9.6", REVERSE_DNS, "false", "verifies other servers without reverse DNS in FIPS mode");
-
     private static final List<ReleaseDefault> ALL = List.of(
             // Earlier releases have this default too, but their servers accept DIGEST-MD5 in spite of it.
             row("3.9.6", "zookeeper.fips-mode", "true", "refuses DIGEST-MD5 logins"),
-            REVERSE_DNS_IN_FIPS_MODE,
             row("3.9.7", "zookeeper.multiRead.maxOps", "1000", "limits a multiRead to 1000 operations"),
             row("3.10.0", "zookeeper.admin.enableServer", "false", "opens no admin port"),
-            row("3.10.0", REVERSE_DNS, "false", "verifies other servers without reverse DNS"),
             row(
                     "3.10.0",
                     "znode.container.maxNeverUsedIntervalMs",
@@ -71,16 +60,7 @@ record ReleaseDefault(Release since, String property, String value, String behav
                 .filter(option -> option.effect() != ConfigLine.Effect.IGNORED)
                 .map(ConfigLine::key)
                 .toList();
-        boolean isFipsOff = Stream.concat(check.lines().stream(), check.options().stream())
-                .anyMatch(line -> line.key().matches("(zookeeper\\.)?fips-mode")
-                        && line.effect() != ConfigLine.Effect.IGNORED
-                        && !Boolean.parseBoolean(line.value()));
-        Set<String> seen = new HashSet<>();
-        return unset.stream()
-                .filter(row -> effective.contains(row.property))
-                .filter(row -> !(isFipsOff && row.equals(REVERSE_DNS_IN_FIPS_MODE)))
-                .filter(row -> seen.add(row.property))
-                .toList();
+        return unset.stream().filter(row -> effective.contains(row.property)).toList();
     }
 
     /** Returns a copy of {@code properties} with {@code defaults}. */

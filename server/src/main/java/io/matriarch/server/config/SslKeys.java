@@ -90,7 +90,7 @@ final class SslKeys {
                 .protectiveIf(true)
                 .lenient()
                 .doc("If true, the certificate of the connecting side must match its host.");
-        reverseLookup = section.bool(prefix + "allowReverseDnsLookup", areHostsKnown)
+        reverseLookup = section.bool(prefix + "allowReverseDnsLookup", false)
                 .protectiveIf(false)
                 .lenient()
                 .doc("If true, host name verification also accepts the name from a reverse DNS lookup.");

@@ -62,7 +62,7 @@ class QuorumSecurityConfigTest {
     }
 
     @Test
-    void tlsHasTheDefaultsOfApache() throws IOException {
+    void tlsHasTheDefaultsOfTheNewestZooKeeper() throws IOException {
         QuorumTls tls = read("sslQuorum=true\n" + stores()).quorumTls().orElseThrow();
         assertThat(tls)
                 .isEqualTo(new QuorumTls(
@@ -75,7 +75,7 @@ class QuorumSecurityConfigTest {
                         QuorumTls.ClientAuth.NEED,
                         true,
                         true,
-                        true,
+                        false,
                         QuorumTls.Revocation.UNCHECKED,
                         5000,
                         false));
@@ -88,7 +88,7 @@ class QuorumSecurityConfigTest {
         QuorumTls tls = read("portUnification=true\nsslQuorumReloadCertFiles=true\n" + stores()
                         + "ssl.quorum.keyStore.passwordPath=" + dir.resolve("pass") + "\nssl.quorum.keyStore.type=pem\n"
                         + "ssl.quorum.protocol=TLSv1.2\nssl.quorum.ciphersuites=A, B\nssl.quorum.clientAuth=want\n"
-                        + "ssl.quorum.clientHostnameVerification=false\nssl.quorum.allowReverseDnsLookup=false\n"
+                        + "ssl.quorum.clientHostnameVerification=false\nssl.quorum.allowReverseDnsLookup=true\n"
                         + "ssl.quorum.handshakeDetectionTimeoutMillis=70\n")
                 .quorumTls()
                 .orElseThrow();
@@ -103,7 +103,7 @@ class QuorumSecurityConfigTest {
         assertThat(tls.clientAuth()).isEqualTo(QuorumTls.ClientAuth.WANT);
         assertThat(tls.verifiesServers()).isTrue();
         assertThat(tls.verifiesClients()).isFalse();
-        assertThat(tls.allowsReverseLookup()).isFalse();
+        assertThat(tls.allowsReverseLookup()).isTrue();
         assertThat(tls.detectionTimeoutMillis()).isEqualTo(70);
         String unverified = "sslQuorum=true\nssl.quorum.hostnameVerification=false\n" + stores();
         assertThat(read(unverified).quorumTls().orElseThrow().verifiesClients()).isFalse();
