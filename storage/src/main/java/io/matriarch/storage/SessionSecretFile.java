@@ -6,12 +6,19 @@ import io.matriarch.wire.quorum.EnsembleSecret;
 import java.io.IOException;
 import java.util.zip.CRC32;
 
-/** The file {@code sessionSecret}: the secret for session passwords that the ensemble has generated (ZAB-22). */
-final class SessionSecretFile {
+/** The file {@code sessionSecret}: the secret for session passwords that the ensemble has generated (ZAB-23). */
+public final class SessionSecretFile {
     private final AtomicFile file;
 
     SessionSecretFile(FileSystem files, DataDirLayout layout) {
         this.file = new AtomicFile(files, layout.snapshotDirectory(), "sessionSecret");
+    }
+
+    /** Whether the server with this data directory has a secret that it has not retired. Changes nothing. */
+    public static boolean isInUse(FileSystem files, String dataDir) throws IOException {
+        EnsembleSecret secret =
+                new SessionSecretFile(files, new DataDirLayout(files, StorageOptions.in(dataDir))).read(new Notices());
+        return !secret.equals(secret.retired());
     }
 
     /** Reads the secret. A damaged file does not count as missing, because the server would then accept derivable passwords. */

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Compares the members' settings for isolation and session passwords (docs/reference/isolation.md). It reports nothing unless one of them
- * has either setting. A member whose settings are unknown is not a fault.
+ * isolates applications or issues passwords from a secret. A member whose settings are unknown is not a fault.
  */
 public final class ProtectionSummary {
     private static final String ZOOKEEPER = SessionPasswords.ZOOKEEPER;
@@ -50,7 +50,7 @@ public final class ProtectionSummary {
     }
 
     private static boolean hasSecret(Protection protection) {
-        return !protection.secrets().equals(List.of(ZOOKEEPER));
+        return !protection.secrets().get(0).equals(ZOOKEEPER);
     }
 
     /** Whether any member isolates applications. */
@@ -72,9 +72,9 @@ public final class ProtectionSummary {
         return isolates() || hasSecret();
     }
 
-    /** Describes the state in one or two sentences; null if no member has either setting. */
+    /** Describes the state in one or two sentences; null without isolation, unless a secret is in use but ineffective. */
     public @Nullable String text() {
-        if (!isConfigured()) {
+        if (!isConfigured() || (!isolates() && !isDerivable() && problems().isEmpty())) {
             return null;
         }
         String state;
@@ -83,9 +83,7 @@ public final class ProtectionSummary {
         } else if (isolates()) {
             state = "Applications are isolated, and session passwords cannot be derived.";
         } else {
-            state = isDerivable()
-                    ? "Applications are not isolated, and derivable session passwords are still accepted."
-                    : "Session passwords cannot be derived, but applications are not isolated.";
+            state = "Applications are not isolated, and derivable session passwords are still accepted.";
         }
         return unknown.isEmpty() ? state : state + " The settings of " + String.join(", ", unknown) + " are unknown.";
     }

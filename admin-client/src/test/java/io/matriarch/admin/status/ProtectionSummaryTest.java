@@ -34,6 +34,24 @@ class ProtectionSummaryTest {
     }
 
     @Test
+    void aGeneratedSecretCausesNoTextOrWarning_evenAfterAZooKeeperServerHasJoined() {
+        EnsembleReport fresh = ensemble(
+                protecting(FIRST, false, "own"),
+                protecting(following(2, ZXID), false, "own"),
+                protecting(leading(3, ZXID), false, "own"));
+        EnsembleReport mixed = ensemble(
+                apache(1, PeerState.FOLLOWING, "3.9.5", ZXID),
+                protecting(following(2, ZXID), false, "zookeeper", "own"),
+                protecting(leading(3, ZXID), false, "zookeeper", "own"));
+
+        for (EnsembleReport report : List.of(fresh, mixed)) {
+            assertThat(new ProtectionSummary(report).text()).isNull();
+            assertThat(EnsembleWarnings.of(report, null)).isEmpty();
+        }
+        assertThat(json(fresh).path("derivablePasswords").asBoolean(true)).isFalse();
+    }
+
+    @Test
     void aSecretThatIsBeingRetiredLeavesTheProtectionComplete() {
         EnsembleReport report = withTwoProtected(protecting(FIRST, true, "new", "old"));
 

@@ -57,7 +57,9 @@ final class MigrationStages {
         boolean isPast = adoption.isMoved() && config.leadership().standing().stands();
         if (config.isStandalone() || omitted.containsKey(Kind.VOTE) || isPast) {
             stages.add(new AdoptionStage(
-                    Kind.ALL_SERVERS, adoption.isMoved() ? List.of() : server.migration(), server.rollback()));
+                    Kind.ALL_SERVERS,
+                    adoption.isMoved() ? new SessionSecretSteps(adoption, config).enable() : server.migration(),
+                    server.rollback()));
         } else {
             stages.add(vote());
             stages.add(allServers());
@@ -97,10 +99,9 @@ final class MigrationStages {
         steps.addAll(server.restart());
         steps.add(server.awaitRejoin(""));
         steps.add(server.verify("Verify that all servers have the same data", "--full"));
-        return new AdoptionStage(
-                Kind.ALL_SERVERS,
-                steps,
-                List.of(new AdoptionStep(
-                        "On one server at a time, the leader last, roll back as in its step 3.", null)));
+        steps.addAll(new SessionSecretSteps(adoption, config).enable());
+        List<AdoptionStep> back = new ArrayList<>(new SessionSecretSteps(adoption, config).disable());
+        back.add(new AdoptionStep("On one server at a time, the leader last, roll back as in its step 3.", null));
+        return new AdoptionStage(Kind.ALL_SERVERS, steps, back);
     }
 }

@@ -45,12 +45,14 @@ final class MigrationSteps {
             steps.add(awaitRejoin(" Then repeat these steps on the next server."));
             steps.add(verify("After the last server, verify that all servers have the same data", "--full"));
         }
+        steps.addAll(new SessionSecretSteps(adoption, config).enable());
         return steps;
     }
 
     /** Returns the steps to roll back to ZooKeeper. */
     List<AdoptionStep> rollback() {
-        List<AdoptionStep> steps = new ArrayList<>(reversal());
+        List<AdoptionStep> steps = new ArrayList<>(new SessionSecretSteps(adoption, config).disable());
+        steps.addAll(reversal());
         if (!isAlone) {
             steps.add(awaitRejoin(" Then repeat on the next server, the leader last."));
         }

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.matriarch.cli.ensemble.QuorumStores;
 import io.matriarch.harness.process.ProcessCommand;
-import io.matriarch.harness.tls.TestIdentity;
 import io.matriarch.junit.VerifyTier;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -72,26 +71,22 @@ class ReleaseDefaultsTest {
                 .isEqualTo(!isFrom310);
     }
 
-    @ParameterizedTest
-    @CsvSource({"3.9.5, true, 0", "3.9.7, true, 1", "3.9.7, false, 0", "3.10.0, true, 1", "3.10.0, false, 1"})
-    void reverseDnsStaysOffWhereTheReleaseUsesNone(String release, boolean isFips, int settings) throws Exception {
-        TestIdentity ca = TestIdentity.root("ca");
-        write("data/myid", "1");
-        write(
-                "zk/conf/zoo.cfg",
-                String.join(
-                        "\n",
-                        Files.readString(zooCfg),
-                        isFips ? "" : "fips-mode=false",
-                        "initLimit=10\nsyncLimit=5\nstandaloneEnabled=false\nserver.1=127.0.0.1:2888:3888\nsslQuorum=true",
-                        "ssl.quorum.keyStore.location="
-                                + write("key.pem", ca.issue("zk", 10).pem()),
-                        "ssl.quorum.trustStore.location=" + write("ca.pem", ca.certificatePem())));
-        install(release);
+    @Test
+    void theLastStepEnablesTheSessionSecret_andARollbackThenStartsByUndoingThat() throws Exception {
+        install("3.9.5");
+        JsonNode before = adopt("zk");
+        assertThat(before.path("steps").findValuesAsText("what"))
+                .last()
+                .asString()
+                .contains("matriarch.session.secretFile");
+        assertThat(before.path("back").toString()).doesNotContain("secretFile");
 
-        assertThat(adopt("zk").path("differences"))
-                .filteredOn(line -> line.toString().contains("allowReverseDnsLookup=false"))
-                .hasSize(settings);
+        Path secrets = write("secrets", "a".repeat(32));
+        Files.writeString(zooCfg, Files.readString(zooCfg) + "\nmatriarch.session.secretFile=" + secrets);
+
+        JsonNode after = adopt("zk");
+        assertThat(after.path("steps").toString()).doesNotContain("openssl");
+        assertThat(after.path("back").get(0).toString()).contains("zookeeper the first line");
     }
 
     @ParameterizedTest
@@ -145,7 +140,7 @@ class ReleaseDefaultsTest {
     }
 
     @Test
-    void aSecuredEnsembleKeepsItsRulesForHostNamesAndPasswords() throws Exception {
+    void aSecuredEnsembleKeepsItsRuleForPasswords() throws Exception {
         install("3.10.0");
         QuorumStores stores = QuorumStores.create(Files.createDirectory(root.resolve("keys")), "ip:127.0.0.1");
         write("data/myid", "1");
@@ -164,8 +159,7 @@ class ReleaseDefaultsTest {
                 sslQuorum=true
                 """ + stores.settings());
 
-        assertThat(adopt("zk").path("steps").toString())
-                .contains("ssl.quorum.allowReverseDnsLookup=false", "fips-mode=true");
+        assertThat(adopt("zk").path("steps").toString()).contains("fips-mode=true");
     }
 
     @Test

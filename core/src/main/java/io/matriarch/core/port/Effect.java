@@ -304,7 +304,7 @@ public sealed interface Effect {
     /** Stores the last known support of each server for Keeper's operations (KEEPER-6). */
     record StoreKeeperMembers(long ticket, KeeperMembers members) implements StorageEffect {}
 
-    /** Stores or removes the ensemble's secret for session passwords (ZAB-22). */
+    /** Stores or removes the ensemble's secret for session passwords (ZAB-23). */
     record StoreSessionSecret(long ticket, EnsembleSecret secret) implements StorageEffect {}
 
     /** Stores the ID of the ensemble that the history belongs to (ZAB-20). */

@@ -6,7 +6,7 @@ import io.matriarch.wire.quorum.EnsembleSecret;
 import io.matriarch.wire.quorum.EnsembleSecret.State;
 import java.util.function.Consumer;
 
-/** Holds this server's copy of the {@link EnsembleSecret}, and the passwords that follow from it and from the configuration (ZAB-22). */
+/** Holds this server's copy of the {@link EnsembleSecret}, and the passwords that follow from it and from the configuration (ZAB-23). */
 public final class SessionSecrets {
     private final SessionPasswords configured;
     private final EffectSink out;

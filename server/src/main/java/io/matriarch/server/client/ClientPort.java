@@ -8,9 +8,9 @@ import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.request.ClientStats;
+import io.matriarch.core.session.SessionPasswords;
 import io.matriarch.server.config.CertificateKeys;
 import io.matriarch.server.config.ClientTlsSettings;
-import io.matriarch.server.config.IsolationKeys;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.internal.Internal;
 import io.matriarch.server.internal.inspection.CallerAccess;
@@ -56,6 +56,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -234,16 +235,17 @@ public final class ClientPort {
         return CompletableFuture.allOf(opening);
     }
 
+    private SessionPasswords sessionPasswords() {
+        return Objects.requireNonNull(answers.inspection()).passwords();
+    }
+
     /** Opens a loopback port that admits only the holders of {@code tickets}, and returns its number. */
     @Internal
     public CompletableFuture<Integer> openForConsole(NameLookup names, ConsoleTickets tickets) {
         Consumer<Channel> accepted = channel -> {
             ClientLink link =
                     new ClientLink(this, clearProtocols, new ChannelConduit(channel), ipOf(channel.remoteAddress()));
-            channel.pipeline()
-                    .addLast(
-                            tickets.checker(config.get(IsolationKeys.SESSION_SECRETS), ticket -> link.ticket = ticket),
-                            link);
+            channel.pipeline().addLast(tickets.checker(this::sessionPasswords, ticket -> link.ticket = ticket), link);
         };
         console = new ClientSocket(
                 transport, events, "private port of the console", config.clientPortListenBacklog(), accepted, null);

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,7 +82,7 @@ public final class ConsoleTickets {
     }
 
     /** Returns a handler that passes on no input before a valid ticket. It fails the connection on anything else. */
-    ChannelHandler checker(SessionPasswords passwords, Consumer<Ticket> admitted) {
+    ChannelHandler checker(Supplier<SessionPasswords> passwords, Consumer<Ticket> admitted) {
         return new LengthFieldBasedFrameDecoder(MAX_FRAME_BYTES, 0, Integer.BYTES, 0, Integer.BYTES) {
             @Override
             protected @Nullable Object decode(ChannelHandlerContext context, ByteBuf input) throws Exception {
@@ -93,7 +94,7 @@ public final class ConsoleTickets {
                 ConnectRequest request = ConnectRequest.decode(bytes);
                 admitted.accept(verify(Objects.requireNonNullElse(request.passwd(), Bytes.EMPTY)));
                 context.pipeline().remove(this);
-                return withSessionPassword(request, passwords);
+                return withSessionPassword(request, passwords.get());
             }
         };
     }

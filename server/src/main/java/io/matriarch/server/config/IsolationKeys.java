@@ -5,6 +5,7 @@ import io.matriarch.core.request.AclChecks;
 import io.matriarch.core.session.SessionPasswords;
 import io.matriarch.server.config.Key.Feature;
 import io.matriarch.server.internal.Internal;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,12 +26,12 @@ public final class IsolationKeys {
                     "private subtrees, roles and revocations are enforced; use the same value on all servers",
                     "only the ACL of each znode protects it");
 
-    public static final Key<SessionPasswords> SESSION_SECRETS = SECTION.key(
-                    "matriarch.session.secretFile", SecretFileSyntax.INSTANCE, SessionPasswords.DERIVABLE)
+    public static final Key<Optional<SessionPasswords>> SESSION_SECRETS = SECTION.key(
+                    "matriarch.session.secretFile", SecretFileSyntax.INSTANCE, Optional.empty())
             .protective()
             .shownDefault("none")
             .doc("This file has the [secrets for session passwords](isolation.md#session-passwords), one per line."
-                    + " Without it, anyone can derive a session's password from its id, as in ZooKeeper.")
+                    + " Without it, a new ensemble generates a secret, and a migrated one keeps ZooKeeper's passwords.")
             .explain(Effect.SECRETS);
 
     private IsolationKeys() {}
@@ -64,7 +65,12 @@ public final class IsolationKeys {
 
         @Override
         public String of(ServerConfig config, String name) {
-            var secrets = config.get(SESSION_SECRETS).fingerprints();
+            var secrets = config.get(SESSION_SECRETS)
+                    .map(SessionPasswords::fingerprints)
+                    .orElse(null);
+            if (secrets == null) {
+                return "session passwords follow from the secret that a new ensemble generates";
+            }
             return secrets.contains(SessionPasswords.ZOOKEEPER)
                     ? "passwords that anyone can derive are accepted; the secrets are " + String.join(", ", secrets)
                     : "session passwords cannot be derived; the secrets are " + String.join(", ", secrets);

@@ -5,9 +5,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** The path of a file with the secrets for session passwords. The value is the file's content, which is read once, at startup. */
-enum SecretFileSyntax implements Syntax<SessionPasswords> {
+enum SecretFileSyntax implements Syntax<Optional<SessionPasswords>> {
     INSTANCE;
 
     private static final int MIN_SECRET_CHARS = 32;
@@ -18,18 +19,19 @@ enum SecretFileSyntax implements Syntax<SessionPasswords> {
     private static final String REMEDY = "create a secret with 'openssl rand -hex 32'";
 
     @Override
-    public SessionPasswords parse(Key<SessionPasswords> key, String text, Settings settings) {
+    public Optional<SessionPasswords> parse(Key<Optional<SessionPasswords>> key, String text, Settings settings) {
         try {
             if (text.isEmpty()) {
                 throw new IllegalArgumentException("is empty; name a file, or remove the setting");
             }
-            return new SessionPasswords(secretsIn(KeyStoreFile.readPassword(Path.of(PathSyntax.asFileName(text)))));
+            return Optional.of(
+                    new SessionPasswords(secretsIn(KeyStoreFile.readPassword(Path.of(PathSyntax.asFileName(text))))));
         } catch (IOException e) {
             settings.add(key, "cannot be read: " + e + "; copy the file from another server");
         } catch (IllegalArgumentException e) {
             settings.add(key, String.valueOf(e.getMessage()));
         }
-        return SessionPasswords.DERIVABLE;
+        return Optional.empty();
     }
 
     /** No message repeats a line, because it may be most of a secret. */

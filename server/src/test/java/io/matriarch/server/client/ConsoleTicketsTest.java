@@ -26,7 +26,7 @@ class ConsoleTicketsTest {
 
     @Test
     void aTicketResumesASessionAndIsReturnedAsItsPassword() {
-        EmbeddedChannel channel = new EmbeddedChannel(tickets.checker(SessionPasswords.DERIVABLE, admitted::add));
+        EmbeddedChannel channel = new EmbeddedChannel(tickets.checker(() -> SessionPasswords.DERIVABLE, admitted::add));
         channel.writeInbound(connect(tickets.issue(SHOP, 1234)));
 
         ByteBuf passed = channel.readInbound();
@@ -48,7 +48,8 @@ class ConsoleTicketsTest {
                 connect(Bytes.wrap(new byte[16])),
                 connect(SessionPassword.of(7)),
                 Unpooled.wrappedBuffer(Bytes.utf8("dump").toByteArray()))) {
-            EmbeddedChannel channel = new EmbeddedChannel(tickets.checker(SessionPasswords.DERIVABLE, admitted::add));
+            EmbeddedChannel channel =
+                    new EmbeddedChannel(tickets.checker(() -> SessionPasswords.DERIVABLE, admitted::add));
             assertThatThrownBy(() -> channel.writeInbound(input)).isInstanceOf(DecoderException.class);
             assertThat(channel.finish()).isFalse();
         }

@@ -28,11 +28,11 @@ class IsolationKeysTest {
     }
 
     @Test
-    void bothAreOffByDefault() throws IOException {
+    void neitherIsSetByDefault() throws IOException {
         ServerConfig config = read("", "");
 
         assertThat(config.znodes().aclChecks()).isEqualTo(AclChecks.ENFORCED);
-        assertThat(config.get(IsolationKeys.SESSION_SECRETS)).isEqualTo(SessionPasswords.DERIVABLE);
+        assertThat(config.get(IsolationKeys.SESSION_SECRETS)).isEmpty();
     }
 
     @Test
@@ -43,7 +43,7 @@ class IsolationKeysTest {
 
         assertThat(config.znodes().aclChecks()).isEqualTo(AclChecks.ISOLATED);
         assertThat(config.get(IsolationKeys.SESSION_SECRETS))
-                .isEqualTo(new SessionPasswords(List.of(SECRET, "zookeeper")));
+                .contains(new SessionPasswords(List.of(SECRET, "zookeeper")));
     }
 
     @ParameterizedTest

@@ -5,7 +5,7 @@ import io.matriarch.wire.MalformedException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The secret for session passwords that an ensemble has generated for itself (ZAB-22). SESSIONSECRET and the stored file have its text.
+ * The secret for session passwords that an ensemble has generated for itself (ZAB-23). SESSIONSECRET and the stored file have its text.
  *
  * @param value 64 hexadecimal digits; empty if the state has no value
  */

@@ -73,7 +73,7 @@ public final class PacketType {
 
     /** Matriarch only, L to F,O: the {@link KeeperMembers} that the leader knows. */
     public static final int KEEPERMEMBERS = 70;
-    /** Matriarch only, both directions: the sender's {@link EnsembleSecret} (ZAB-22). */
+    /** Matriarch only, both directions: the sender's {@link EnsembleSecret} (ZAB-23). */
     public static final int SESSIONSECRET = 71;
 
     /** Matriarch only, F,O to L and echoed: tests the connection during synchronization (ZAB-R31). */

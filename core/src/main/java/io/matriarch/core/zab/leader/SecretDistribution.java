@@ -8,7 +8,7 @@ import io.matriarch.core.zab.role.Capabilities;
 import io.matriarch.core.zab.role.ZabContext;
 import io.matriarch.wire.quorum.EnsembleSecret;
 
-/** Creates the ensemble's session secret on a leader, and sends it to the learners of a leader or an observer master (ZAB-22). */
+/** Creates the ensemble's session secret on a leader, and sends it to the learners of a leader or an observer master (ZAB-23). */
 final class SecretDistribution {
     private final ZabContext zab;
     private final LearnerLinks links;

@@ -58,7 +58,7 @@ public final class Capabilities {
     /** Has {@link #KEEPER}, and grants TTL znodes as a leader. */
     public static final int KEEPER_TTL = 0x8000;
 
-    /** Stores the ensemble's session secret, and understands SESSIONSECRET (ZAB-22). Tools do not announce it. */
+    /** Stores the ensemble's session secret, and understands SESSIONSECRET (ZAB-23). Tools do not announce it. */
     public static final int SHARES_SECRET = 1 << 25;
 
     /** The capabilities of every Matriarch server. {@link #of} adds those that depend on the configuration. */

@@ -7,6 +7,7 @@ import io.matriarch.core.request.ClientQueueLimits;
 import io.matriarch.core.request.ClientServiceConfig;
 import io.matriarch.core.request.MultiReadLimits;
 import io.matriarch.core.session.LocalSessions;
+import io.matriarch.core.session.SessionPasswords;
 import io.matriarch.core.session.SessionRules;
 import io.matriarch.core.zab.Limits;
 import io.matriarch.server.config.AuditKeys;
@@ -14,6 +15,8 @@ import io.matriarch.server.config.IsolationKeys;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.config.SyncKeys;
 import io.matriarch.server.config.ZnodeKeys;
+import io.matriarch.wire.quorum.EnsembleSecret;
+import java.security.SecureRandom;
 import org.jspecify.annotations.Nullable;
 
 /** Derives the core's configuration from the server's configuration. */
@@ -52,7 +55,7 @@ public final class CoreSetup {
                         config.maxSessionTimeoutMillis())
                 .withRules(config.clientAccess().rules(), config.znodes())
                 .withHandshakeMillis(config.floods().sessionlessTimeoutMillis())
-                .withPasswords(config.get(IsolationKeys.SESSION_SECRETS))
+                .withPasswords(config.get(IsolationKeys.SESSION_SECRETS).orElseGet(CoreSetup::generatedPasswords))
                 .withAudit(config.isAudited())
                 .withWriterReports(config.get(AuditKeys.SESSION_RECORD_SIZE) > 0)
                 .withBounds(ClientQueueLimits.DEFAULT
@@ -78,5 +81,11 @@ public final class CoreSetup {
                 .conditionalCommits(config.get(SyncKeys.CONDITIONAL_COMMITS))
                 .standing(config.leadership().standing())
                 .electionAlgorithm(config.leadership().algorithm());
+    }
+
+    private static SessionPasswords generatedPasswords() {
+        byte[] random = new byte[EnsembleSecret.VALUE_BYTES];
+        new SecureRandom().nextBytes(random);
+        return SessionPasswords.generated(random);
     }
 }

@@ -5,10 +5,8 @@ import io.matriarch.core.database.MemoryBudget;
 import io.matriarch.core.peer.PeerInspection;
 import io.matriarch.core.peer.PeerStatus;
 import io.matriarch.core.request.KeeperStatus;
-import io.matriarch.core.session.SessionPasswords;
 import io.matriarch.server.client.PeerAnswer;
 import io.matriarch.server.config.AdminSettings;
-import io.matriarch.server.config.IsolationKeys;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.internal.disk.FsyncLatencies;
 import io.matriarch.server.internal.inspection.CallerAccess;
@@ -34,12 +32,10 @@ final class PeerCommand {
     private final FsyncLatencies fsyncs;
     private final ServerWarnings warnings;
     private final TlsKeys keys;
-    private final List<String> secrets;
     private final long startedMillis = System.currentTimeMillis();
 
     PeerCommand(ServerConfig config, FsyncLatencies fsyncs, ServerWarnings warnings, TlsKeys keys) {
         this.keys = keys;
-        this.secrets = config.get(IsolationKeys.SESSION_SECRETS).fingerprints();
         this.config = config;
         this.fsyncs = fsyncs;
         this.warnings = warnings;
@@ -67,7 +63,7 @@ final class PeerCommand {
                     + (status == null || !status.integrity().ensemble().isKnown()
                             ? ""
                             : "ensembleId: " + status.integrity().ensemble() + "\n")
-                    + protectionLines() + overloadLines(core, mayQuote);
+                    + protectionLines(core) + overloadLines(core, mayQuote);
         } else if (status == null) {
             return "This server has only just begun.\n" + warningLines(active);
         }
@@ -116,17 +112,21 @@ final class PeerCommand {
         more.put("advisories", PeerAuthorization.advisories(config));
         more.put("certificates", keys.fingerprints());
         more.put("isolation", CallerAccess.isolates(config));
-        more.put("sessionSecrets", secrets);
+        more.put("sessionSecrets", fingerprints(core));
         more.put("overload", overload(core, mayQuote));
         more.put("lagging", core == null ? List.of() : core.lagging());
         return JsonLine.of(System.currentTimeMillis() * 1000, answer, more) + "\n";
     }
 
-    private String protectionLines() {
-        boolean isolates = CallerAccess.isolates(config);
-        return isolates || !secrets.equals(List.of(SessionPasswords.ZOOKEEPER))
-                ? "isolation: " + isolates + "\nsessionSecrets: " + String.join(",", secrets) + "\n"
-                : "";
+    private String protectionLines(@Nullable PeerInspection core) {
+        return core == null
+                ? ""
+                : "isolation: " + CallerAccess.isolates(config) + "\nsessionSecrets: "
+                        + String.join(",", fingerprints(core)) + "\n";
+    }
+
+    private static List<String> fingerprints(@Nullable PeerInspection core) {
+        return core == null ? List.of() : core.passwords().fingerprints();
     }
 
     private Map<String, Long> treeSizes(@Nullable PeerInspection core) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.compat.Clients;
 import io.matriarch.compat.Servers;
+import io.matriarch.harness.ensemble.ChildProcesses;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.ensemble.ServerProcess;
@@ -54,7 +55,7 @@ class SessionSecretEnsembleMatrix {
             client.addAuthInfo("digest", SUPERUSER.getBytes(UTF_8));
             client.create(POLICY_PATH, POLICY.getBytes(UTF_8), ZooDefs.Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
             client.create("/mine", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
-            assertDerivedPassword("resumed");
+            assertDerivedPassword("closed");
 
             rollingRestart(Flavor.MATRIARCH, FIRST, DERIVABLE);
             rollingRestart(Flavor.MATRIARCH, FIRST);
@@ -78,6 +79,56 @@ class SessionSecretEnsembleMatrix {
             assertThat(client.getData(POLICY_PATH, false, null)).asString(UTF_8).isEqualTo(POLICY);
         } finally {
             Clients.close(client);
+        }
+    }
+
+    @Test
+    void aNewEnsembleHasASecretThatEveryServerGets_andReturnsToZooKeeperInOneStep() throws Exception {
+        withSession("new", Flavor.MATRIARCH, () -> {
+            assertDerivedPassword("closed");
+            for (ServerProcess server : ensemble.servers()) {
+                server.stop();
+                ChildProcesses.delete(
+                        server.directory().resolve("data/version-2").toFile());
+                server.start();
+                awaitSession();
+            }
+            assertDerivedPassword("closed");
+
+            rollingRestart(Flavor.MATRIARCH, DERIVABLE);
+            rollingRestart(Flavor.APACHE, DERIVABLE);
+        });
+    }
+
+    @Test
+    void aMigratedEnsembleEnablesASecret_andReturnsToZooKeeperInOneStep() throws Exception {
+        withSession("migrated", Flavor.APACHE, () -> {
+            rollingRestart(Flavor.MATRIARCH);
+            assertDerivedPassword("resumed");
+            rollingRestart(Flavor.MATRIARCH, FIRST, DERIVABLE);
+            rollingRestart(Flavor.MATRIARCH, FIRST);
+            assertDerivedPassword("closed");
+
+            rollingRestart(Flavor.MATRIARCH, DERIVABLE, FIRST);
+            rollingRestart(Flavor.APACHE, DERIVABLE, FIRST);
+        });
+    }
+
+    private interface Procedure {
+        void run() throws IOException;
+    }
+
+    private void withSession(String name, Flavor flavor, Procedure procedure) throws Exception {
+        ensemble = SERVERS.create(name, Collections.nCopies(3, flavor), options -> options);
+        ensemble.startAll();
+        ensemble.awaitServing(Clients.SERVING_BOUND);
+        client = Clients.connect(ensemble.connectString(), 40_000, event -> {});
+        try {
+            client.create("/mine", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+            procedure.run();
+        } finally {
+            Clients.close(client);
+            ensemble.close();
         }
     }
 
