@@ -28,6 +28,7 @@ final class ReleasedAbbreviations {
         keep(root, "server", "--help", "--h", "--he");
         keep(root, "sidecar", "--max-connections", "--m");
         keep(root, "sidecar", "--auth", "--a");
+        keep(root, "witness", "--auth", "--a");
         keep(root, "witness", "--socket", "--s");
         keepDespiteContext(root);
     }
