@@ -9,6 +9,7 @@ import io.matriarch.server.http.HttpAnswer;
 import io.matriarch.server.http.HttpPort;
 import io.matriarch.server.http.HttpServer;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.util.Set;
 import org.junit.jupiter.api.Timeout;
@@ -38,7 +39,7 @@ class RequestFilterTest {
                         .thenApply(refusal -> refusal.orElse(HttpAnswer.text(200, ""))))
                 .join()
                 .getPort();
-        try (Socket socket = new Socket("127.0.0.1", port)) {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             String head = "GET / HTTP/1.0\r\nHost: " + host + "\r\n" + header + "\r\n\r\n";
             socket.getOutputStream().write(head.getBytes(US_ASCII));
             assertThat(new String(socket.getInputStream().readAllBytes(), US_ASCII))

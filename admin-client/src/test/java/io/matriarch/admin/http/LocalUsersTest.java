@@ -7,6 +7,7 @@ import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.admin.connection.Credentials;
 import io.matriarch.junit.VerifyTier;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.StandardProtocolFamily;
 import java.nio.channels.ServerSocketChannel;
@@ -37,7 +38,8 @@ class LocalUsersTest {
     @ValueSource(booleans = {true, false})
     void aCallerIsIdentifiedWhileItsSocketIsOpen(boolean isDualStack) throws IOException {
         LocalUsers owners = LocalUsers.of(PASSWORD, List.of());
-        try (ServerSocketChannel listener = ServerSocketChannel.open().bind(new InetSocketAddress("127.0.0.1", 0))) {
+        try (ServerSocketChannel listener =
+                ServerSocketChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))) {
             InetSocketAddress own = (InetSocketAddress) listener.getLocalAddress();
             InetSocketAddress caller;
             try (SocketChannel client =

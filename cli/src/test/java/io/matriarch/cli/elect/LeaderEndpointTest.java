@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.matriarch.admin.http.LocalUsers;
 import io.matriarch.cli.sidecar.LeasePromise;
 import io.matriarch.junit.VerifyTier;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -24,7 +25,7 @@ class LeaderEndpointTest {
     @ValueSource(booleans = {true, false})
     void reportsTheKnownLeaderOnlyToAllowedCallers(boolean isAllowed) throws Exception {
         try (LeaderEndpoint endpoint = new LeaderEndpoint(
-                new InetSocketAddress("127.0.0.1", 0),
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 "/e",
                 Optional::empty,
                 new LeasePromise(),
