@@ -182,14 +182,7 @@ public final class ServerHost implements CoreLoop.Owner {
                 ? null
                 : new PeerTls(
                         keys.servers(), transport.loop(), book, names, peerWarnings, config.openingTimeoutMillis());
-        this.gates = new PeerGates(
-                peerTls == null
-                        ? Gate.OPEN
-                        : new PeerAuthorization(peerTls, config, keys.clients(), book, names, peerWarnings),
-                config.quorumSasl()
-                        .<Gate>map(sasl ->
-                                new PeerSasl(sasl, peerWarnings, config.openingTimeoutMillis(), book, transport.loop()))
-                        .orElse(Gate.OPEN));
+        this.gates = peerGates(keys, peerWarnings);
         this.quorumPort = config.isStandalone() ? null : quorumPort();
         this.election = config.isStandalone() ? null : election();
         this.oracle = config.oracleFile()
@@ -267,6 +260,17 @@ public final class ServerHost implements CoreLoop.Owner {
                         .schedule(write, ElectionJournal.DELAY_MILLIS, TimeUnit.MILLISECONDS));
         traces.addListener(kept::traced);
         return kept;
+    }
+
+    private PeerGates peerGates(TlsKeys keys, RepeatedWarnings peerWarnings) {
+        return new PeerGates(
+                peerTls == null
+                        ? Gate.OPEN
+                        : new PeerAuthorization(peerTls, config, keys.clients(), book, names, peerWarnings),
+                config.quorumSasl()
+                        .<Gate>map(sasl ->
+                                new PeerSasl(sasl, peerWarnings, config.openingTimeoutMillis(), book, transport.loop()))
+                        .orElse(Gate.OPEN));
     }
 
     private QuorumPort quorumPort() {
