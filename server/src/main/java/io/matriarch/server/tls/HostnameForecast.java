@@ -34,8 +34,10 @@ import java.util.stream.Stream;
 public final class HostnameForecast {
     private static final int LOOKUP_MILLIS = 2000;
 
-    private static final String FIX = ". Issue a certificate with the host as a subject alternative name, or set"
-            + " ssl.quorum.hostnameVerification=false on all servers. ZooKeeper up to 3.9.5 skips this check unless fips-mode=false";
+    private static final String FIX =
+            ". Issue a certificate with the host as a subject alternative name. If the certificate has the reverse DNS name of an address, and you trust"
+                    + " DNS, set ssl.quorum.allowReverseDnsLookup=true. Otherwise, set"
+                    + " ssl.quorum.hostnameVerification=false on all servers. ZooKeeper up to 3.9.5 skips this check unless fips-mode=false";
 
     private final QuorumTls tls;
     private final List<Mismatch> mismatches = new ArrayList<>();

@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Verifies that a trusted certificate belongs to the server at the other end (host name verification).
  *
- * <p>The certificate must name the host of the server line or its IP address. If the line has an address, its reverse DNS name also
- * matches. On an incoming connection, the certificate must match the remote address or the host of a member. As in ZooKeeper, one
- * asterisk matches any text without a dot.
+ * <p>The certificate must name the host of the server line or its IP address. With allowReverseDnsLookup, it may name
+ * the reverse DNS name of that address. On an incoming connection, it must match the remote address or the host of a member.
+ * As in ZooKeeper, one asterisk matches any text without a dot.
  */
 final class PeerHostnameVerifier {
     private final QuorumTls config;
@@ -48,6 +48,9 @@ final class PeerHostnameVerifier {
         return "certificate of " + address + " is for " + names + ", not for the configured host " + address.host()
                 + " (" + literal + "); issue a certificate with this host as a subject alternative name, use one of"
                 + " the certificate's names in the server line, or set"
+                + (isAddress(address.host()) && !config.allowsReverseLookup()
+                        ? " ssl.quorum.allowReverseDnsLookup=true if you trust DNS, or else"
+                        : "")
                 + " ssl.quorum.hostnameVerification=false";
     }
 
