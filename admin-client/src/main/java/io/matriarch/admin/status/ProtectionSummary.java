@@ -74,16 +74,20 @@ public final class ProtectionSummary {
 
     /** Describes the state in one or two sentences; null without isolation, unless a secret is in use but ineffective. */
     public @Nullable String text() {
-        if (!isConfigured() || (!isolates() && !isDerivable() && problems().isEmpty())) {
-            return null;
-        }
+        boolean isDefault = !isolates() && !isDerivable() && problems().isEmpty();
+        return isConfigured() && !isDefault ? summary() : null;
+    }
+
+    private String summary() {
         String state;
         if (!problems().isEmpty()) {
             state = "The protection of applications is incomplete.";
         } else if (isolates()) {
             state = "Applications are isolated, and session passwords cannot be derived.";
         } else {
-            state = "Applications are not isolated, and derivable session passwords are still accepted.";
+            state = isDerivable()
+                    ? "Applications are not isolated, and derivable session passwords are still accepted."
+                    : "Session passwords cannot be derived, but applications are not isolated.";
         }
         return unknown.isEmpty() ? state : state + " The settings of " + String.join(", ", unknown) + " are unknown.";
     }
@@ -157,7 +161,7 @@ public final class ProtectionSummary {
                     .put("state", !problems.isEmpty() ? "incomplete" : unknown.isEmpty() ? "complete" : "unknown")
                     .put("isolation", isolates())
                     .put("derivablePasswords", isDerivable())
-                    .put("summary", text());
+                    .put("summary", summary());
             problems.forEach(node.putArray("problems")::add);
             unknown.forEach(node.putArray("unknown")::add);
         }

@@ -49,6 +49,7 @@ class ProtectionSummaryTest {
             assertThat(EnsembleWarnings.of(report, null)).isEmpty();
         }
         assertThat(json(fresh).path("derivablePasswords").asBoolean(true)).isFalse();
+        assertThat(json(fresh).path("summary").asText()).contains("cannot be derived");
     }
 
     @Test

@@ -301,8 +301,8 @@ class AdoptCommandTest {
         }
         assertThat(said())
                 .startsWith("Matriarch is already running on " + root.resolve("srv/zk"))
-                .contains("To roll back")
-                .doesNotContain("Steps:", "Stop ZooKeeper", "UseSerialGC", "matriarch.lock");
+                .contains("1. Enable the session secret", "To roll back")
+                .doesNotContain("Stop ZooKeeper", "UseSerialGC", "matriarch.lock");
     }
 
     @Test

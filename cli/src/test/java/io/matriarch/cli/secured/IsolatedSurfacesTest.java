@@ -323,7 +323,9 @@ class IsolatedSurfacesTest {
     @Test
     void statusSaysThatAStandaloneServerWithoutASecretIsIncomplete() throws Exception {
         String settings =
-                "clientPortAddress=127.0.0.1\nclientPort=0\nadmin.enableServer=false\nmatriarch.isolation=true\n";
+                "clientPortAddress=127.0.0.1\nclientPort=0\nadmin.enableServer=false\nmatriarch.isolation=true\n"
+                        + "matriarch.session.secretFile="
+                        + Files.writeString(directory.resolve("derivable"), "zookeeper") + "\n";
         server = MatriarchServer.start(ServerConfig.load(
                 Files.writeString(directory.resolve("plain.cfg"), settings + "dataDir=" + directory)));
         opened.push(server);
