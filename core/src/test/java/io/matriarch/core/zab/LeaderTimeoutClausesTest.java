@@ -42,8 +42,9 @@ class LeaderTimeoutClausesTest {
 
     @Test
     void weAskForThemIfWeKnowThem() {
-        assertThat(capabilitiesAsked(follower)).isEqualTo(191 | Capabilities.KEEPS_ALIVE | Capabilities.EMPTY);
-        assertThat(capabilitiesAsked(new PeerFixture(1, 3))).isEqualTo(183 | Capabilities.EMPTY);
+        int always = Capabilities.EMPTY | Capabilities.SHARES_SECRET;
+        assertThat(capabilitiesAsked(follower)).isEqualTo(191 | Capabilities.KEEPS_ALIVE | always);
+        assertThat(capabilitiesAsked(new PeerFixture(1, 3))).isEqualTo(183 | always);
     }
 
     private static int capabilitiesAsked(PeerFixture server) {
