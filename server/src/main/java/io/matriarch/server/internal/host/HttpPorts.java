@@ -123,20 +123,32 @@ public final class HttpPorts {
     }
 
     /**
-     * Opens a port. One that has its address from the client port also listens on loopback, where probes, the stop hook and local backups
+     * Opens a port. One that has its address from the client port also listens on 127.0.0.1, where probes, the stop hook and local backups
      * connect.
      */
     private CompletableFuture<InetSocketAddress> listen(
             HttpServer opening, HttpPort port, HttpHandler handler, boolean isInherited) {
         return opening.listen(port, handler).thenCompose(bound -> {
             InetAddress address = bound.getAddress();
-            if (!isInherited || address.isAnyLocalAddress() || address.isLoopbackAddress()) {
+            if (!isInherited
+                    || address.isAnyLocalAddress()
+                    || address.getHostAddress().equals(HttpAddresses.LOOPBACK)
+                    || isLocalhostOfAnotherMember()) {
                 return CompletableFuture.completedFuture(bound);
             }
             HttpPort local =
                     new HttpPort(port.what(), HttpAddresses.LOOPBACK, bound.getPort(), port.idleMillis(), port.gate());
             return opening.listen(local, handler).handle((unused, failure) -> {
-                if (failure != null) {
+                if (failure != null && address.isLoopbackAddress()) {
+                    // Servers on different loopback addresses share this host by design, and only one can have
+                    // 127.0.0.1.
+                    LOG.info(
+                            "server {} has its {} only on {}: {}",
+                            config.self(),
+                            port.what(),
+                            port.host(),
+                            failure.getMessage());
+                } else if (failure != null) {
                     LOG.warn(
                             "server {} {}; it listens only on {}. Choose a free port to serve local callers too",
                             config.self(),
@@ -146,6 +158,14 @@ public final class HttpPorts {
                 return bound;
             });
         });
+    }
+
+    /** Whether another member is at 127.0.0.1. It would lose its only listener to a member that starts earlier. */
+    private boolean isLocalhostOfAnotherMember() {
+        return config.members().stream()
+                .filter(member -> !member.sid().equals(config.self()))
+                .map(MemberConfig::host)
+                .anyMatch(host -> host.equals(HttpAddresses.LOOPBACK) || host.equals("localhost"));
     }
 
     /** Logs a bind failure. It is only INFO if several members share a host and the default port, which only one of them can bind. */
