@@ -293,7 +293,7 @@ class AdminAccessTest {
 
         forwardedFor = "192.0.2.7";
         for (String caller : List.of(STRANGER, "ip")) {
-            assertThat(get("snapshot", caller).body()).contains("localhost", "superDigest");
+            assertThat(get("snapshot", caller).body()).contains("own host", "192.0.2.7", "superDigest");
             assertThat(status("snap", caller)).isEqualTo(403);
             assertThat(status("restore?wait=forecast", caller)).isEqualTo(403);
             assertThat(restore(backup, caller)).isEqualTo(403);

@@ -61,6 +61,11 @@ public final class AdminClient {
             return status == HttpURLConnection.HTTP_OK && !fields.hasNonNull("error");
         }
 
+        /** Whether the server does not let this caller run the command. */
+        public boolean isDenied() {
+            return status == HttpURLConnection.HTTP_UNAUTHORIZED || status == HttpURLConnection.HTTP_FORBIDDEN;
+        }
+
         @Override
         public String toString() {
             return "HTTP " + status
@@ -197,15 +202,14 @@ public final class AdminClient {
         String problem = reply.toString();
         if (reply.status() == 413) {
             return problem; // the fix depends on the limit, so the server names it
+        } else if (reply.isDenied()) {
+            return "Access is denied. If no ACL restricts the data, run this command on the leader's host. Otherwise, use --auth with the superuser,"
+                    + " or with an identity that the ACL of / names with all permissions. " + IDENTITIES
+                    + ".\nThe leader responded with " + problem;
         }
         return problem
                 + (problem.endsWith(".") ? " " : ". ")
                 + switch (reply.status()) {
-                    case 401, 403 ->
-                        "Use --auth with the superuser, or with an identity that the ACL of / names with all permissions. "
-                                + IDENTITIES
-                                + ". If no ACL restricts the data, you can instead run this command on the leader's"
-                                + " host, with --admin http://localhost:8080.";
                     case 409 -> "The leader has changed, or another restore is in progress. Try again.";
                     case 429 ->
                         "The servers allow one restore per admin.rateLimiterIntervalInMS, by default 5 minutes. Try again later, or add --ignore-rate-limit, which a leader of the first release does not support.";

@@ -121,6 +121,7 @@ public final class Restore {
         }
         Kinship kinship = checkKinship(archive, point, tree, live);
         LeaderLocator.Found leader = new LeaderLocator(live).find();
+        requirePermission(leader.admin());
         long highest = highestEpoch(archive, tree);
         // An ensemble that has itself used the source's epochs knows best which epoch is next.
         boolean isSuccessor = kinship == Kinship.SAME && leader.zxid().epoch() >= highest && database.epoch() == null;
@@ -153,6 +154,15 @@ public final class Restore {
             new EnsembleRestore(live, leader.admin(), settings, database, output).run(tree, epoch);
         } else {
             SubtreeRestore.previewDatabase(tree, live, output);
+        }
+    }
+
+    /** The leader authorizes a forecast as it does a restore, so a dry run learns of a refusal too. */
+    private static void requirePermission(AdminClient admin) throws IOException {
+        AdminClient.Reply reply = admin.forecastWait();
+        if (reply.isDenied()) {
+            throw new RestoreException("Nothing was changed, because the leader would refuse this restore. "
+                    + AdminClient.explained(reply));
         }
     }
 

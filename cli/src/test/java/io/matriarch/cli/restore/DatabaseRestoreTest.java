@@ -333,10 +333,19 @@ class DatabaseRestoreTest {
             online(source, point, address(server), adminOf(server), "--yes", auth(directory, Restores.SUPERUSER))
                     .failedWith("another ensemble", "--allow-foreign");
             online(source, point, address(server), adminOf(neighbor), forced).failedWith("another ensemble", "--admin");
-            online(source, point, address(server), adminOf(server), forced).failedWith("HTTP 403", "--auth");
-            assertThat(directory.resolve("saved")).isEmptyDirectory();
+            for (List<String> mode : List.of(List.<String>of(), List.of("--no-wait"), List.of("--yes"))) {
+                Outcome refused =
+                        online(source, point, address(server), adminOf(server), "--allow-foreign", "--epoch", 9, mode);
+                refused.failedWith("refuse");
+                assertThat(refused.text())
+                        .containsOnlyOnce("HTTP 403")
+                        .containsSubsequence("leader's host", "--auth", "HTTP 403")
+                        .doesNotContain("Add --yes", "--admin");
+            }
+            assertThat(directory.resolve("saved")).doesNotExist();
             online(source, point, address(server), adminOf(server), forced, auth(directory, Restores.SUPERUSER))
                     .failedWith("HTTP 503", "admin.restore.enabled");
+            assertThat(directory.resolve("saved")).isEmptyDirectory();
             assertThat(client.getChildren("/", false)).containsExactlyInAnyOrder("public", "private", "zookeeper");
         }
     }

@@ -18,6 +18,7 @@ import io.matriarch.server.internal.inspection.VisibleEntries;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Id;
 import io.matriarch.wire.Permission;
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -53,6 +54,7 @@ final class AdminCaller {
             "Present a client certificate over HTTPS, or send 'Authorization: digest USER:PASSWORD',"
                     + " for the superuser or for an identity that has the role in " + IsolationPolicy.PATH + ".";
     private static final String IP = "ip";
+    private static final List<String> PROXY_HEADERS = List.of("X-Forwarded-For", "Forwarded", "X-Real-IP", "Via");
     private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.\\d{1,3}){3}|\\[?(::|(0:){7})1]?");
 
     private final ServerConfig config;
@@ -83,18 +85,33 @@ final class AdminCaller {
      */
     static AdminCaller at(ServerConfig config, GuardedServer server, HttpRequest request) {
         String forwarded = config.admin().isForwardedTrusted() ? request.lastHeader("X-Forwarded-For") : null;
-        boolean isPeerLocal = request.remote().getAddress().isLoopbackAddress();
+        InetAddress remote = request.remote().getAddress();
+        boolean isProxied = PROXY_HEADERS.stream().anyMatch(name -> request.header(name) != null);
+        boolean isLocal =
+                isLocal(remote, request.local().getAddress(), isProxied, forwarded == null ? null : lastOf(forwarded));
         if (forwarded == null) {
-            return new AdminCaller(
-                            config,
-                            server::isolationPolicy,
-                            request.remote().getAddress().getHostAddress(),
-                            isPeerLocal)
+            return new AdminCaller(config, server::isolationPolicy, remote.getHostAddress(), isLocal)
                     .with(request.identities())
                     .issuedAt(request.issuedSeconds());
         }
-        String address = forwarded.substring(forwarded.lastIndexOf(',') + 1).strip();
-        return new AdminCaller(config, server::isolationPolicy, address, isPeerLocal && isLoopback(address));
+        return new AdminCaller(config, server::isolationPolicy, lastOf(forwarded), isLocal);
+    }
+
+    private static String lastOf(String addresses) {
+        return addresses.substring(addresses.lastIndexOf(',') + 1).strip();
+    }
+
+    /**
+     * Whether a caller runs on this host. A connection from this host comes from loopback, or from the address to which it connects.
+     *
+     * @param isProxied whether a header shows that the connection is a proxy's
+     * @param forwarded the caller's address according to a trusted proxy, or null
+     */
+    static boolean isLocal(InetAddress remote, InetAddress local, boolean isProxied, @Nullable String forwarded) {
+        if (forwarded != null) {
+            return (remote.isLoopbackAddress() || remote.equals(local)) && isLoopback(forwarded);
+        }
+        return remote.isLoopbackAddress() || (remote.equals(local) && !isProxied);
     }
 
     /** Returns the sender of {@code request} as a client: identified by its address, and by its credentials if they are valid. */
@@ -275,7 +292,8 @@ final class AdminCaller {
     String whyNotTransfer(DataTree tree) {
         return isLocal || isExempt(tree)
                 ? null
-                : "snapshot and restore need an administrator, or a request to localhost on the server's own host";
+                : "snapshot and restore need a caller on the server's own host or an administrator, and the request came from "
+                        + address;
     }
 
     /** Returns why the caller may not read the whole database, or null if it may. */
