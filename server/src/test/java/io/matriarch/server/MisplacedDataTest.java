@@ -61,7 +61,11 @@ class MisplacedDataTest {
         ServerConfig config = config(data, log);
         Path marker = dir.resolve(data).resolve("initialize");
         assertThat(DryStart.of(config).refusal())
-                .contains(dir.resolve(file).toString(), fix.replace("DIR", dir.toString()), marker.toString());
+                .contains(
+                        dir.resolve(file).toString(),
+                        fix.replace("DIR", dir.toString()),
+                        "mkdir -p " + marker.getParent(),
+                        "touch " + marker);
 
         Files.createDirectories(marker.getParent());
         Files.createFile(marker);
@@ -77,6 +81,25 @@ class MisplacedDataTest {
         write("zk/version-2/snapshot.5");
         write("zk/txn/version-2/log.1");
         assertThat(DryStart.of(config("zk", "zk")).refusal()).contains("set dataLogDir=" + dir.resolve("zk/txn"));
+    }
+
+    @Test
+    void newMemberStartsBelowAnotherServerButNotBelowItsOwnData() throws IOException {
+        write("zk/version-2/snapshot.5");
+        write("zk/version-2/log.1");
+        Path own = Files.createDirectory(dir.resolve("zk/1"));
+        Files.writeString(own.resolve("myid"), "1");
+        ServerConfig member = ServerConfig.load(Files.writeString(
+                dir.resolve("zoo.cfg"),
+                "dataDir=" + own + "\nclientPort=2181\ninitLimit=5\nsyncLimit=2\nstandaloneEnabled=false\n"
+                        + "server.1=127.0.0.1:2888:3888\n"));
+        assertThat(DryStart.of(member).refusal()).isNull();
+        assertThat(DryStart.of(config("zk/1", "zk/1")).refusal()).contains("set dataDir=" + dir.resolve("zk"));
+
+        Files.writeString(dir.resolve("zk/myid"), "2\n");
+        assertThat(DryStart.of(member).refusal()).isNull();
+        Files.writeString(dir.resolve("zk/myid"), "1\n");
+        assertThat(DryStart.of(member).refusal()).contains("set dataDir=" + dir.resolve("zk"));
     }
 
     @Test

@@ -5,20 +5,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Refuses a relative data directory unless the working directory is known to be the right one. Otherwise a server that is started from
- * another directory would create a second database, and serve an empty tree. The right directory is the one that has the server's files, or
- * the one that zoo.cfg names.
+ * another directory would create a second database, and serve an empty tree. The right directory is the only one that has a database. If
+ * none has, it is the one that zoo.cfg names.
  */
 final class RelativeDirectories {
-    private static final List<String> SERVER_FILES = List.of(DirectoryRules.VERSIONED, "initialize");
+    /** The directories of an installation in which operators start a server. */
+    private static final List<String> USUAL_PLACES = List.of("", "bin", "conf");
 
     private RelativeDirectories() {}
 
     static void check(Settings settings) {
-        // One relative directory identifies the working directory for both.
         for (Key<Optional<Path>> key : List.of(DataKeys.DATA_DIR, DataKeys.DATA_LOG_DIR)) {
             Path directory = settings.parsed(key).orElse(null);
             if (directory != null && !directory.isAbsolute()) {
@@ -26,10 +28,10 @@ final class RelativeDirectories {
                         .map(named -> settings.file().toAbsolutePath().resolveSibling(named))
                         .orElse(null);
                 String problem = problem(key.name(), directory, Path.of("").toAbsolutePath(), home);
-                if (problem != null) {
-                    settings.refuse(Restriction.DATA_PATH, key, problem);
+                if (problem == null) {
+                    return; // one relative directory identifies the working directory for both
                 }
-                return;
+                settings.refuse(Restriction.DATA_PATH, key, problem);
             }
         }
     }
@@ -40,19 +42,38 @@ final class RelativeDirectories {
      * @param home the working directory that zoo.cfg names, if any
      */
     static @Nullable String problem(String key, Path relative, Path current, @Nullable Path home) {
-        Path here = real(current).resolve(relative).normalize();
-        Path intended = home == null ? null : real(home).resolve(relative).normalize();
-        if (here.equals(intended) || Files.exists(here.resolve("myid"))) { // members can share one zoo.cfg
+        Path here = resolve(current, relative);
+        if (Files.exists(here.resolve("myid"))) { // members can share one zoo.cfg
             return null;
-        } else if (intended != null && Files.isDirectory(intended.resolve(DirectoryRules.VERSIONED))) {
-            return "is relative to the working directory, " + current + ", but the database is in " + intended
-                    + "; set " + key + "=" + intended;
-        } else if (SERVER_FILES.stream().anyMatch(name -> Files.exists(here.resolve(name)))) {
+        }
+        Stream<Path> usual =
+                home == null ? Stream.empty() : USUAL_PLACES.stream().map(home::resolve);
+        List<Path> databases = Stream.concat(Stream.of(current), usual)
+                .map(place -> resolve(place, relative))
+                .filter(directory -> Files.isDirectory(directory.resolve(DirectoryRules.VERSIONED)))
+                .distinct()
+                .toList();
+        if (databases.size() > 1) {
+            return "is relative to the working directory, and there is more than one database; choose the one with this"
+                    + " server's data, and set "
+                    + databases.stream().map(each -> key + "=" + each).collect(Collectors.joining(" or "));
+        } else if (databases.contains(here)) {
+            return null;
+        } else if (!databases.isEmpty()) {
+            return "is relative to the working directory, " + current + ", but the database is in " + databases.get(0)
+                    + "; set " + key + "=" + databases.get(0);
+        }
+        Path intended = home == null ? null : resolve(home, relative);
+        if (here.equals(intended) || Files.exists(here.resolve("initialize"))) {
             return null;
         }
         return "is relative to the working directory, and " + here + " has no database; if this server has run before,"
                 + " set the absolute path of its data. For a new server, set " + key + "="
                 + (intended == null ? here : intended);
+    }
+
+    private static Path resolve(Path place, Path relative) {
+        return real(real(place).resolve(relative).normalize());
     }
 
     private static Path real(Path directory) {

@@ -53,6 +53,33 @@ class RelativeDirectoriesTest {
                 .isNull();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"bin", "conf"})
+    void aDatabaseInAUsualPlace_preventsASecondOneAndIsNamed(String name) throws IOException {
+        Path place = home.resolve(name);
+        Files.createDirectories(place.resolve("data/version-2"));
+        assertThat(RelativeDirectories.problem("dataDir", DATA, home, home)).endsWith("dataDir=" + place.resolve(DATA));
+        assertThat(RelativeDirectories.problem("dataDir", DATA, place, home)).isNull();
+
+        Files.createSymbolicLink(home.resolve(DATA), place.resolve(DATA));
+        assertThat(RelativeDirectories.problem("dataDir", DATA, home, home)).isNull();
+
+        Files.delete(home.resolve(DATA));
+        Files.createDirectories(home.resolve("data/version-2"));
+        for (Path current : new Path[] {home, place, elsewhere}) {
+            assertThat(RelativeDirectories.problem("dataDir", DATA, current, home))
+                    .contains("dataDir=" + home.resolve(DATA), "dataDir=" + place.resolve(DATA));
+        }
+    }
+
+    @Test
+    void twoRelativePaths_areReportedTogether() throws IOException {
+        Path file = Files.writeString(home.resolve("zoo.cfg"), "clientPort=1\ndataDir=new\ndataLogDir=txn\n");
+        Path current = Path.of("").toRealPath();
+        assertThatThrownBy(() -> ServerConfig.load(file))
+                .hasMessageContainingAll("dataDir=" + current.resolve("new"), "dataLogDir=" + current.resolve("txn"));
+    }
+
     @Test
     void theNamedDirectory_aloneGetsANewDatabaseAndThenTakesPrecedence() throws IOException {
         assertThat(RelativeDirectories.problem("dataDir", DATA, home, home)).isNull();

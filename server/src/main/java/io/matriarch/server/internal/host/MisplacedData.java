@@ -33,6 +33,8 @@ public final class MisplacedData {
     /** Limits the search in a directory that is shared with other programs. */
     private static final int MAX_SUBDIRECTORIES = 1000;
 
+    private static final int MAX_MYID_BYTES = 64;
+
     private static final Pattern SNAPSHOT = Pattern.compile("snapshot\\.\\p{XDigit}+(\\.gz|\\.snappy)?");
     private static final Pattern LOG = Pattern.compile("log\\.\\p{XDigit}+");
     private static final String LOG_MAGIC = "ZKLG";
@@ -42,6 +44,7 @@ public final class MisplacedData {
     private final Path versioned;
     private final String key;
     private final boolean isForLogs;
+    private final boolean isMember;
 
     private MisplacedData(ServerConfig config, String key, boolean isForLogs) {
         this.dataDir = config.dataDir().toAbsolutePath();
@@ -49,6 +52,7 @@ public final class MisplacedData {
         this.versioned = this.directory.resolve(VERSIONED);
         this.key = key;
         this.isForLogs = isForLogs;
+        this.isMember = !config.isStandalone();
     }
 
     /**
@@ -109,12 +113,31 @@ public final class MisplacedData {
         for (Path neighbor : neighbors()) {
             Path file = fileIn(neighbor.resolve(VERSIONED));
             // A restored server has snapshots and no log. Logs that have snapshots of their own do not belong to it.
-            if (file != null && !(hasSnapshots && fileIn(neighbor.resolve(VERSIONED), SNAPSHOT) != null)) {
+            boolean isDataDir = fileIn(neighbor.resolve(VERSIONED), SNAPSHOT) != null;
+            if (file != null && !(isDataDir && (hasSnapshots || isOfAnotherServer(neighbor)))) {
                 throw refusal(
                         file,
                         "if that file is this server's data, set " + (isForLogs ? "dataLogDir" : key) + "=" + neighbor
                                 + ". " + howToStartAnyway());
             }
+        }
+    }
+
+    /** Compares the myid files. A subdirectory without one can hold this member's data, because operators move only version-2. */
+    private boolean isOfAnotherServer(Path neighbor) {
+        String own = myid(dataDir);
+        if (!isMember || own == null) {
+            return false;
+        }
+        String other = myid(neighbor);
+        return other == null ? !neighbor.startsWith(directory) : !other.equals(own);
+    }
+
+    private static @Nullable String myid(Path place) {
+        try (InputStream in = Files.newInputStream(place.resolve("myid"))) {
+            return new String(in.readNBytes(MAX_MYID_BYTES), StandardCharsets.US_ASCII).replaceAll("\\D", "");
+        } catch (IOException missing) {
+            return null;
         }
     }
 
@@ -129,7 +152,13 @@ public final class MisplacedData {
     }
 
     private String howToStartAnyway() {
-        return "To start without it, create the empty file " + dataDir.resolve(INITIALIZE);
+        return "To start without it, run as the server's user: mkdir -p " + quoted(dataDir) + " && touch "
+                + quoted(dataDir.resolve(INITIALIZE));
+    }
+
+    private static String quoted(Path path) {
+        String text = path.toString();
+        return text.matches("[\\w./+-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
     }
 
     private StartupException refusal(Path file, String fix) {
