@@ -233,6 +233,17 @@ create_log_directory() {
     [ -d "$ZOO_LOG_DIR" ] || { mkdir -p "$(dirname -- "$ZOO_LOG_DIR")" && (umask o= && mkdir -p "$ZOO_LOG_DIR"); }
 }
 
+# Prints the path if it exists, or else its nearest ancestor that does.
+nearest_existing() {
+    while [ ! -e "$1" ] && [ "$1" != . ]; do set -- "$(dirname -- "$1")"; done
+    printf %s "$1"
+}
+
+# remove_created PATH ANCESTOR: removes the empty directories between the two.
+remove_created() {
+    while set -- "$(dirname -- "$1")" "$2" && [ "$1" != "$2" ] && rmdir -- "$1" 2> /dev/null; do :; done
+}
+
 start() {
     printf 'Starting zookeeper ... '
     if is_running; then
@@ -244,7 +255,9 @@ start() {
         [ ! -r "$ZOOCFG" ] || echo "$ZOOCFG has no dataDir" >&2
         exit 1
     fi
-    create_log_directory && mkdir -p "$(dirname -- "$pid_file")" || exit 1
+    create_log_directory || exit 1
+    existing=$(nearest_existing "$(dirname -- "$pid_file")")
+    mkdir -p "$(dirname -- "$pid_file")" || exit 1
     rm -f "$started"
     MATRIARCH_STARTED=$started nohup "$ZOOBINDIR/matriarch" server "$ZOOCFG" > "$output" 2>&1 < /dev/null &
     # Do not use is_server yet: /proc/PID/cmdline is briefly empty during each exec.
@@ -261,6 +274,7 @@ start() {
         echo FAILED TO START
         { tail -n 5 "$output"; [ ! -f "$ZOO_LOG_DIR/$ZOO_LOG_FILE" ] || tail -n 5 "$ZOO_LOG_DIR/$ZOO_LOG_FILE"; } >&2
         rm -f "$pid_file"
+        remove_created "$pid_file" "$existing"
         exit 1
     fi
 }
@@ -321,8 +335,7 @@ status() {
 
 # require_writable FILE VARIABLE
 require_writable() {
-    existing=$1
-    while [ ! -e "$existing" ] && [ "$existing" != . ]; do existing=$(dirname -- "$existing"); done
+    existing=$(nearest_existing "$1")
     [ -w "$existing" ] && return
     echo "cannot write $1; change the owner of $existing, or set $2 in $ZOOCFGDIR/zookeeper-env.sh" >&2
     exit 1

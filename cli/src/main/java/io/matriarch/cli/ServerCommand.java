@@ -82,7 +82,8 @@ final class ServerCommand implements Callable<Integer> {
                         heap != null ? heap : HeapLocator.forCheck(conf),
                         options.load(connection),
                         options.progress())
-                .withCommands(conf, true, connection);
+                .withCommands(conf, true, connection)
+                .withEnvironment(System.getenv());
         if (isJson) {
             out.println(CheckJson.of(check));
             out.flush();

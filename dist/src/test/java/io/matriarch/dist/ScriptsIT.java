@@ -197,6 +197,35 @@ class ScriptsIT {
     }
 
     @Test
+    void theCheck_reportsRemoteJmxWithoutALogin() throws IOException, InterruptedException {
+        Path script = Files.writeString(installation.file("conf/zookeeper-env.sh"), "export JMXPORT=9999\n");
+        Answer answer = installation.run("matriarch", "server", "--check", "conf/zoo.cfg");
+        assertThat(answer.exit()).isEqualTo(2);
+        assertThat(answer.out()).contains("JMXAUTH=true");
+
+        Files.delete(script);
+        installation.with("JMXPORT", "9999");
+        assertThat(installation
+                        .run("matriarch", "server", "--check", "conf/zoo.cfg")
+                        .exit())
+                .isEqualTo(2);
+        installation.with("JMXAUTH", "false");
+        assertThat(installation
+                        .run("matriarch", "server", "--check", "conf/zoo.cfg")
+                        .exit())
+                .isZero();
+    }
+
+    @Test
+    void aRefusedStart_leavesNoDataDirectory() throws IOException, InterruptedException {
+        Path conf = installation.file("conf/zoo.cfg");
+        Files.writeString(conf, Files.readString(conf) + "dataDir=var/data\n");
+        Path elsewhere = Files.createDirectory(directory.resolve("elsewhere"));
+        assertThat(runIn(elsewhere, "start")).contains("FAILED TO START");
+        assertThat(elsewhere).isEmptyDirectory();
+    }
+
+    @Test
     void whitespaceInVariables_isIgnored() throws IOException, InterruptedException {
         installation.with("ZOO_LOG4J_PROP", "INFO, CONSOLE").with("ZK_SERVER_HEAP", "2g ");
         installation.with("JMXPORT", " 9999").with("JMXAUTH", "true\r").with("JMXHOSTNAME", " zk1");

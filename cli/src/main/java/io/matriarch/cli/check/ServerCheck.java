@@ -130,6 +130,24 @@ public record ServerCheck(
                 .orElse(this);
     }
 
+    /** Returns a copy that includes the refusal of zkServer.sh, if any, to start in this environment. */
+    public ServerCheck withEnvironment(Map<String, String> environment) {
+        String problem = RemoteJmx.problem(config.file(), environment);
+        if (problem == null) {
+            return this;
+        }
+        ConfigCheck refused = new ConfigCheck(
+                config.file(),
+                config.lines(),
+                config.options(),
+                config.defaults(),
+                Stream.concat(config.problems().stream(), Stream.of(problem)).toList(),
+                config.warnings(),
+                config.config(),
+                StopReason.EXIT_INVALID);
+        return new ServerCheck(refused, start, heap, load, limits, dataWarnings);
+    }
+
     /** Returns the details of the results with this status, each followed by the ID of its restriction. */
     public List<String> findings(Status status) {
         List<String> findings = new ArrayList<>();
@@ -152,7 +170,7 @@ public record ServerCheck(
 
     /** Returns the exit code with which startup would fail, or 0 if it would succeed. */
     public int exitCode() {
-        int exitCode = start == null ? config.exitCode() : start.exitCode();
+        int exitCode = start == null || config.exitCode() != 0 ? config.exitCode() : start.exitCode();
         return exitCode == 0 && !startErrors().isEmpty() ? StopReason.EXIT_STORAGE : exitCode;
     }
 
