@@ -22,6 +22,7 @@ public final class StandaloneArguments {
         ServerConfig config = new ServerConfig();
         if (arguments.length != 1) {
             config.parse(arguments);
+            return new TranslatedConfig(config).write();
         } else if (listsMembers(Path.of(arguments[0]))) {
             // Compat: this server has never been a member. Joining the ensemble could replace its data.
             LoggerFactory.getLogger(StandaloneArguments.class)
@@ -30,10 +31,9 @@ public final class StandaloneArguments {
                                     + " QuorumPeerMain to join the ensemble",
                             arguments[0]);
             config.parse(arguments[0]);
-        } else {
-            return Path.of(arguments[0]);
+            return TranslatedConfig.ofFile(config).write();
         }
-        return new TranslatedConfig(config).write();
+        return Path.of(arguments[0]);
     }
 
     private static boolean listsMembers(Path file) {

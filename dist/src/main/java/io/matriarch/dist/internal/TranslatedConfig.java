@@ -1,12 +1,15 @@
 package io.matriarch.dist.internal;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.StringReader;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.Properties;
+import java.util.function.UnaryOperator;
 import org.apache.zookeeper.server.ServerConfig;
 import org.jspecify.annotations.Nullable;
 
@@ -17,10 +20,21 @@ import org.jspecify.annotations.Nullable;
 public final class TranslatedConfig {
     private final Properties settings = new Properties();
 
-    /** Starts with the settings that standalone servers and ensembles share. */
+    /** Starts with the settings that standalone servers and ensembles share. The data directories become absolute. */
     public TranslatedConfig(ServerConfig config) {
-        set("dataDir", config.getDataDir());
-        setUnlessDefault("dataLogDir", config.getDataLogDir(), config.getDataDir());
+        this(config, File::getAbsoluteFile);
+    }
+
+    /** Translates a user's zoo.cfg. Its data directories stay as written, so that the server checks relative paths. */
+    static TranslatedConfig ofFile(ServerConfig config) {
+        return new TranslatedConfig(config, UnaryOperator.identity());
+    }
+
+    private TranslatedConfig(ServerConfig config, UnaryOperator<File> resolver) {
+        File data = Optional.ofNullable(config.getDataDir()).map(resolver).orElse(null);
+        File log = Optional.ofNullable(config.getDataLogDir()).map(resolver).orElse(null);
+        set("dataDir", data);
+        setUnlessDefault("dataLogDir", log, data);
         setAddress("clientPort", config.getClientPortAddress());
         setAddress("secureClientPort", config.getSecureClientPortAddress());
         set("tickTime", config.getTickTime());

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
@@ -26,9 +27,17 @@ final class ZooKeeperServerEmbeddedImpl implements ZooKeeperServerEmbedded {
 
     ZooKeeperServerEmbeddedImpl(Properties settings, Path baseDir, ExitHandler exitHandler) throws Exception {
         settings.putIfAbsent("dataDir", baseDir.toAbsolutePath().resolve("data").toString());
+        Properties resolved = new Properties();
+        resolved.putAll(settings);
+        for (String key : List.of("dataDir", "dataLogDir")) {
+            // A program chooses its paths. Only a user's zoo.cfg is checked for relative ones.
+            if (settings.get(key) instanceof String path && !path.isBlank()) {
+                resolved.setProperty(key, Path.of(path.trim()).toAbsolutePath().toString());
+            }
+        }
         Path file = Files.createTempFile(baseDir, "zookeeper.configuration", ".properties");
         try (OutputStream out = Files.newOutputStream(file)) {
-            settings.store(out, "Generated from the settings of ZooKeeperServerEmbedded");
+            resolved.store(out, "Generated from the settings of ZooKeeperServerEmbedded");
         }
         this.config = HostedServer.load(file);
         this.exitHandler = exitHandler;
