@@ -84,25 +84,31 @@ final class CopySender {
                 zab.clientService().secrets().shared());
     }
 
-    /** The next piece of the snapshot, or else as many transactions as fit, but at least one. */
+    /**
+     * Fills a piece, so that a small tree takes one round trip. A transaction is added only if it fits or is alone in it, so that no piece
+     * exceeds the size of a frame.
+     */
     private CopyMessage.Piece nextPiece(Outgoing copy, CopyMessage.@Nullable Header header) {
         int limitBytes = history.config().pieceBytes();
-        if (!copy.isTreeSent) {
+        List<Bytes> snapshot = new ArrayList<>();
+        long bytes = 0;
+        while (!copy.isTreeSent && bytes < limitBytes) {
             SnapshotPiece piece = Objects.requireNonNull(copy.view.next(limitBytes));
             copy.isTreeSent = piece instanceof SnapshotPiece.End;
             JuteWriter out = new JuteWriter();
             SnapshotEncoder.encodeForWire(piece, out);
-            return new CopyMessage.Piece(copy.id, copy.pieces++, header, List.of(out.toBytes()), List.of());
+            Bytes encoded = out.toBytes();
+            snapshot.add(encoded);
+            bytes += encoded.length();
         }
         List<Bytes> records = new ArrayList<>();
-        for (long bytes = 0; !copy.records.isEmpty(); ) {
+        while (copy.isTreeSent
+                && !copy.records.isEmpty()
+                && (bytes == 0 || bytes + copy.records.getFirst().length() <= limitBytes)) {
             bytes += copy.records.getFirst().length();
-            if (bytes > limitBytes && !records.isEmpty()) {
-                break;
-            }
             records.add(copy.records.removeFirst());
         }
-        return new CopyMessage.Piece(copy.id, copy.pieces++, header, List.of(), records);
+        return new CopyMessage.Piece(copy.id, copy.pieces++, header, snapshot, records);
     }
 
     /** Ends the copies that are no longer requested, or that retain a replaced tree or too many old versions. Called after each step. */
