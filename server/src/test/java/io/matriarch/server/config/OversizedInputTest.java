@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.matriarch.junit.VerifyTier;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -79,6 +80,7 @@ class OversizedInputTest {
     }
 
     @Test
+    @VerifyTier
     void generatedFloodsAndHugeValues_areNotEchoed() throws IOException {
         Random random = new Random(1);
         List<String> keys = new ArrayList<>(ConfigKeys.supported());
