@@ -1,7 +1,7 @@
 package io.matriarch.dist;
 
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.MatriarchServer;
@@ -159,6 +159,7 @@ class StatefulSetScriptsTest {
     }
 
     @Test
+    @SuppressWarnings("try") // ZooKeeper.close throws InterruptedException
     void twoLostVolumes_neverFoundAnotherEnsemble() throws Exception {
         settings.addAll(List.of("clientPort=0", "clientPortAddress=127.0.0.1"));
         start(3, 1, 2, 3);

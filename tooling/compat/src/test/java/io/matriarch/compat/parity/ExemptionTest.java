@@ -16,6 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.matriarch.compat.parity.ParityComparison.Attempt;
 import io.matriarch.compat.parity.ParityComparison.Judgment;
 import io.matriarch.harness.ensemble.Installation;
+import io.matriarch.junit.VerifyTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@VerifyTier
 class ExemptionTest {
     private static final String LOST_DISK = "kill(at=follower,for=12) + replace-disk(at=leader)";
 

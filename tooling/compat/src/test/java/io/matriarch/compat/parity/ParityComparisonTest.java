@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.compat.parity.ParityComparison.Attempt;
 import io.matriarch.compat.parity.ParityComparison.Judgment;
+import io.matriarch.junit.VerifyTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@VerifyTier
 class ParityComparisonTest {
     private final Attempt equal = attempt(result(NO_WRITES, 4), result(NO_WRITES, 4));
     private final Attempt slower = attempt(result(NO_WRITES, 4), result(NO_WRITES, 20));
