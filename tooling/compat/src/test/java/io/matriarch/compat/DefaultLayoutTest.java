@@ -131,6 +131,7 @@ class DefaultLayoutTest {
         Lease lease = new InterProcessSemaphoreV2(curator, "/permits", 1).acquire();
 
         await().until(() -> !held.isHeld());
+        held.close();
         assertThat(session.semaphore("/permits", 1).tryAcquire(Duration.ZERO)).isEmpty();
         lease.close();
         assertThat(session.semaphore("/permits", 1).tryAcquire(LONG)).isPresent();

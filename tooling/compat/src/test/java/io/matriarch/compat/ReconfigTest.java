@@ -84,6 +84,11 @@ class ReconfigTest {
             known.removeIf(line -> line.startsWith("server.4="));
             Files.write(file(sid, "zoo.cfg"), known);
         }
+        if (!flavors.contains(Flavor.APACHE)) { // the documented step that keeps sessions in a move to ZooKeeper
+            for (ServerProcess server : ensemble.servers()) {
+                server.useZooKeeperPasswords();
+            }
+        }
         ensemble.server(3).start();
         ensemble.server(2).start();
         ensemble.awaitServing(Clients.SERVING_BOUND);
