@@ -18,7 +18,7 @@ final class RuokDelay {
     /** Liveness probes use the same word, so a long transfer must not look like a hanging process. */
     private static final int MAX_MILLIS = 10_000;
 
-    /** Covers the first contact with the other servers, and then with the leader. The first server of a new ensemble waits only this long. */
+    /** Covers the first contact with the other servers. The first server of a new ensemble waits only this long. */
     private static final int IDLE_MILLIS = 1_000;
 
     private static final int POLL_MILLIS = 50;
@@ -27,8 +27,6 @@ final class RuokDelay {
     enum Progress {
         /** No source of data is known. */
         IDLE,
-        /** A leader is elected, but has not responded. It never will if its server lines lack this server. */
-        CONNECTING,
         FETCHING,
         DONE;
 
@@ -36,10 +34,8 @@ final class RuokDelay {
             if (status.isStandalone() || status.currentEpoch() > 0) {
                 return DONE;
             }
-            if (status.learnerMaster() != null || status.integrity().isEmptyMember() || isResolvingMembers) {
-                return FETCHING;
-            }
-            return status.leader() != null ? CONNECTING : IDLE;
+            boolean hasSource = status.leader() != null || status.integrity().isEmptyMember();
+            return hasSource || isResolvingMembers ? FETCHING : IDLE;
         }
     }
 
@@ -48,7 +44,6 @@ final class RuokDelay {
     private final CompletableFuture<Void> over = new CompletableFuture<>();
     private int totalMillis;
     private int idleMillis;
-    private Progress previous = Progress.IDLE;
 
     RuokDelay(EventLoop loop, Consumer<TraceEvent> log) {
         this.loop = loop;
@@ -64,8 +59,7 @@ final class RuokDelay {
     @SuppressWarnings("FutureReturnValueIgnored") // the task ends with the event loop
     void poll(Supplier<Progress> progress) {
         Progress current = progress.get();
-        idleMillis = current == Progress.FETCHING ? 0 : (current == previous ? idleMillis : 0) + POLL_MILLIS;
-        previous = current;
+        idleMillis = current == Progress.IDLE ? idleMillis + POLL_MILLIS : 0;
         totalMillis += POLL_MILLIS;
         if (current == Progress.DONE || idleMillis > IDLE_MILLIS || totalMillis > MAX_MILLIS) {
             over.complete(null);

@@ -21,7 +21,6 @@ class RuokDelayTest {
         "IDLE,        0, IDLE,      1000",
         "FETCHING, 3000, DONE,      3000",
         "FETCHING, 3000, IDLE,      4000",
-        "IDLE,      900, CONNECTING, 1900",
         "IDLE,      900, FETCHING, 10000"
     })
     void theDelayEndsWithTheDataOrAnIdleSecondOrItsLimit(
