@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 
 /**
  * Keeps other users away from stored data, which they could read regardless of ACLs. The umask, a default ACL or the operator still decides
- * what the owner and the group may do. New files get their mode when they are created, which also works on a volume without chmod.
+ * the permissions of owner and group. New files get their mode when they are created, which also works on a volume without chmod.
  */
 public final class DataPermissions {
     private static final int OF_OTHERS = 0b111;
