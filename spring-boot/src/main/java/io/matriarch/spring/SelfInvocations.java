@@ -196,6 +196,7 @@ final class SelfInvocations {
             return entry.equals(factory)
                     && !isCallbackTask
                     && method.getName().matches("set[A-Z].*")
+                    && method.getParameterCount() == 1
                     && !AnnotatedElementUtils.hasAnnotation(method, LeaderOnly.class);
         }
 

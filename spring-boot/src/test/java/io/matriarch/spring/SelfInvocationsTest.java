@@ -584,7 +584,7 @@ class SelfInvocationsTest {
         @Bean
         Batch started() {
             Batch batch = new Batch();
-            batch.run();
+            batch.setUpSchema();
             return batch;
         }
     }
@@ -593,7 +593,7 @@ class SelfInvocationsTest {
     static class Batch {
         public void setSize(int size) {}
 
-        public void run() {}
+        public void setUpSchema() {}
     }
 
     @Test
