@@ -75,10 +75,13 @@ public final class Quotas {
     }
 
     /**
-     * Returns the limits that adding {@code bytes} and {@code count} at {@code path} would exceed in the current tree. A hard limit takes
-     * precedence over a soft one. The count is checked first; if it exceeds a hard limit, the bytes are not checked.
+     * Returns the limits that adding {@code bytes} and {@code count} at {@code path} would exceed. A hard limit takes precedence over a
+     * soft one. The count is checked first; if it exceeds a hard limit, the bytes are not checked.
+     *
+     * @param pendingBytes the bytes that earlier transactions add to the usage in the current tree
+     * @param pendingCount the znodes that they add
      */
-    public List<Excess> excesses(String path, long bytes, long count) {
+    public List<Excess> excesses(String path, long bytes, long count, long pendingBytes, long pendingCount) {
         String prefix = above(path);
         Znode limitsNode = prefix == null ? null : tree.find(DataTree.QUOTA + prefix + LIMITS);
         Znode usageNode = prefix == null ? null : tree.find(DataTree.QUOTA + prefix + STATS);
@@ -87,6 +90,8 @@ public final class Quotas {
         }
         QuotaText limits = QuotaText.parse(limitsNode.data());
         QuotaText usage = QuotaText.parse(usageNode.data());
+        usage.add(QuotaText.BYTES, pendingBytes);
+        usage.add(QuotaText.COUNT, pendingCount);
         List<Excess> excesses = new ArrayList<>();
         Excess ofZnodes = count == 0 ? null : excess(prefix, false, usage.get(QuotaText.COUNT) + count, limits);
         if (ofZnodes != null) {

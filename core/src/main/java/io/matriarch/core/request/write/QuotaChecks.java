@@ -51,7 +51,7 @@ final class QuotaChecks {
         if (prefix == null) {
             return true;
         }
-        List<Quotas.Excess> excesses = quotas.excesses(path, bytes, count);
+        List<Quotas.Excess> excesses = quotas.excesses(path, bytes, count, 0, 0);
         if (excesses.isEmpty()) {
             if (bytes + count > 0) {
                 reported.remove(prefix);
