@@ -63,8 +63,9 @@ public record DryStart(
     public static DryStart of(ServerConfig config, ObservedLoader loader) {
         FileSystem files = new OverlayFileSystem(new StableLogFileSystem(new RealFileSystem()));
         try {
-            List<String> notices = new ArrayList<>(MisplacedData.check(config));
-            notices.addAll(new TlsMonitor(config.self(), TlsKeys.read(config)).startupWarnings());
+            MisplacedData.check(config);
+            List<String> notices =
+                    new ArrayList<>(new TlsMonitor(config.self(), TlsKeys.read(config)).startupWarnings());
             notices.addAll(PeerAuthorization.advisories(config));
             OversizedZnodes oversized = new OversizedZnodes(loader, config.juteMaxBuffer());
             StorageLane lane = StorageLane.open(files, StorageSetup.options(config), oversized);

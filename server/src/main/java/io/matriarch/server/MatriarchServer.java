@@ -205,7 +205,7 @@ public final class MatriarchServer implements AutoCloseable {
 
     private static TlsKeys checkFilesAndReadKeys(ServerConfig config) {
         try {
-            MisplacedData.check(config).forEach(warning -> LOG.warn("server {}: {}", config.self(), warning));
+            MisplacedData.check(config);
             return TlsKeys.read(config);
         } catch (StartupException e) {
             throw new ServerStartException(e);

@@ -1,15 +1,16 @@
 package io.matriarch.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.ServerConfig;
+import io.matriarch.server.internal.host.MisplacedData;
 import io.matriarch.server.internal.host.StopReason;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -119,18 +120,32 @@ class MisplacedDataTest {
                 .contains("set dataDir=" + dir.resolve("data").toRealPath());
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "data,           data,           true",
+        "data/version-2, data,           true",
+        "data,           data/version-2, false",
+        "data/version-2, data/version-2, false"
+    })
+    void nestedDatabasesStopTheStartUntilOneIsMovedAway(String configured, String chosen, boolean keepsOuter)
+            throws IOException {
+        Path outer = dir.resolve("data/version-2");
+        Path inner = outer.resolve("version-2");
+        MatriarchServer.start(config("data/version-2", "data/version-2")).close();
+        Files.copy(inner.resolve("snapshot.0"), outer.resolve("snapshot.0"));
+        assertThat(DryStart.of(config(configured, configured)).refusal())
+                .contains(outer + " and " + inner, "dataDir=" + dir.resolve("data") + ".", "dataDir=" + outer);
+
+        Files.move(keepsOuter ? inner : outer.resolve("snapshot.0"), dir.resolve("discarded"));
+        assertThat(DryStart.of(config(chosen, chosen)).refusal()).isNull();
+    }
+
     @Test
-    void serverThatAlreadyRunsInVersion2StartsWithAWarning() throws Exception {
-        ServerConfig config = config("data/version-2", "data/version-2");
-        try (MatriarchServer server = MatriarchServer.start(config)) {
-            server.awaitServing(Duration.ofSeconds(30));
-            new BlockingClient(server.clientPort(), 30_000).close();
-        }
-        write("data/version-2/snapshot.5");
-        write("data/version-2/log.1");
-        DryStart dry = DryStart.of(config);
-        assertThat(dry.refusal()).isNull();
-        assertThat(dry.notices()).singleElement().asString().contains("snapshot.5");
+    void logDirectoryInsideVersion2IsNoSecondDatabase() throws IOException {
+        ServerConfig config = config("data", "data/version-2");
+        MatriarchServer.start(config).close();
+        write("data/version-2/version-2/log.1");
+        assertThatCode(() -> MisplacedData.check(config)).doesNotThrowAnyException();
     }
 
     @Test

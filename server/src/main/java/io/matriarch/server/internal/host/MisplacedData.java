@@ -16,7 +16,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds snapshots and transaction logs that are near a configured directory, but not in its {@code version-2}. Deviation: ZooKeeper starts
- * without such files, usually with an empty database. Files are ignored if {@code version-2} has files of the same kind.
+ * without such files, usually with an empty database.
+ *
+ * <p>Two nested {@code version-2} directories with data always prevent the start, because either can be the correct one. Other files are
+ * ignored if {@code version-2} has files of the same kind.
  *
  * <p>Files in the directory itself or in {@code version-2/version-2} prevent the start. So do files in the {@code version-2} of the parent
  * or of a subdirectory, and a disk that is not mounted. Those may be harmless, so they prevent only a directory's first use, and the file
@@ -58,36 +61,34 @@ public final class MisplacedData {
     /**
      * Checks both directories without changing them.
      *
-     * @return a warning if the server has data and ignores other data, or an empty list
      * @throws StartupException if the server would start without its data, or the files belong to a backup
      */
-    public static List<String> check(ServerConfig config) {
+    public static void check(ServerConfig config) {
         String objection = BackupGuard.objection(config.dataDir(), config.dataLogDir());
         if (objection != null) {
             throw new StartupException(objection, StopReason.EXIT_DATA_DIRECTORY);
         }
         boolean isShared = config.dataLogDir().equals(config.dataDir());
-        MisplacedData snapshots = new MisplacedData(config, "dataDir", false);
-        MisplacedData logs = new MisplacedData(config, isShared ? "dataDir" : "dataLogDir", true);
-        String ofSnapshots = snapshots.check();
-        String ofLogs = logs.check();
-        // If there are two warnings, they usually have one cause.
-        return Stream.ofNullable(ofSnapshots != null ? ofSnapshots : ofLogs).toList();
+        new MisplacedData(config, "dataDir", false).check();
+        new MisplacedData(config, isShared ? "dataDir" : "dataLogDir", true).check();
     }
 
-    private @Nullable String check() {
+    private void check() {
         Path direct = fileIn(directory);
         Path owner = direct == null ? null : parentIfVersioned();
+        Path nested = fileIn(versioned.resolve(VERSIONED));
         if (fileIn(versioned) != null) {
-            return owner == null
-                    ? null
-                    : key + " is a version-2 directory, so this server uses " + versioned + " and ignores " + direct
-                            + "; if the ignored files are the correct data, set " + key + "=" + owner;
+            if (owner != null) {
+                throw twoDatabases(directory, owner);
+            } else if (nested != null) {
+                throw twoDatabases(versioned, directory);
+            }
+            return;
         }
         if (direct != null && owner != null) {
             throw refusal(direct, "the server adds version-2 to the path, so set " + key + "=" + owner);
         }
-        Path stray = direct != null ? direct : fileIn(versioned.resolve(VERSIONED));
+        Path stray = direct != null ? direct : nested;
         if (stray != null) {
             throw refusal(
                     stray,
@@ -98,7 +99,22 @@ public final class MisplacedData {
             checkNeighbors();
             checkMount();
         }
-        return null;
+    }
+
+    /** @param parent the value of the setting with which a server uses {@code outer} */
+    private StartupException twoDatabases(Path outer, Path parent) {
+        Path inner = outer.resolve(VERSIONED);
+        return new StartupException(
+                "both " + outer + " and " + inner + " have " + (isForLogs ? "transaction logs" : "snapshots") + ", and "
+                        + key
+                        + " selects only " + versioned + ". Compare them with 'matriarch "
+                        + (isForLogs ? "log" : "snapshot")
+                        + " --summary FILE'. To keep the outer one, move " + inner + " elsewhere and use " + key + "="
+                        + parent
+                        + ". To keep the inner one, move the files that are directly in " + outer
+                        + " elsewhere and use " + key
+                        + "=" + outer,
+                StopReason.EXIT_DATA_DIRECTORY);
     }
 
     /** Whether no server has used the directory yet, and no operator has declared the server new. */
@@ -145,8 +161,8 @@ public final class MisplacedData {
         Path mount = Files.exists(versioned) ? null : MountTables.SYSTEM.unmountedAbove(directory);
         if (mount != null) {
             throw new StartupException(
-                    "there is no " + versioned + ", and /etc/fstab lists a file system at " + mount
-                            + " that is not mounted; mount it. " + howToStartAnyway(),
+                    "there is no " + versioned + ", and the file system that /etc/fstab or a systemd unit lists at "
+                            + mount + " is not mounted; mount it. " + howToStartAnyway(),
                     StopReason.EXIT_DATA_DIRECTORY);
         }
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,12 +38,41 @@ class MountTablesTest {
             throws IOException {
         Path dir = temporary.toRealPath();
         Files.createSymbolicLink(dir.resolve("link"), Files.createDirectory(dir.resolve("disk")));
-        MountTables tables = new MountTables(dir.resolve("fstab"), dir.resolve("mounts"));
+        MountTables tables = new MountTables(dir.resolve("fstab"), List.of(), dir.resolve("mounts"));
         Files.writeString(tables.configured(), fstab.replace("DIR", dir.toString()));
         if (mounts != null) {
             Files.writeString(tables.current(), mounts.replace("DIR", dir.toString()));
         }
         assertThat(tables.unmountedAbove(dir.resolve(directory)))
                 .isEqualTo(expected == null ? null : dir.resolve(expected));
+    }
+
+    /** A semicolon stands for a line break. The administrator's unit replaces the vendor's, and masks it if it is empty. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+                    [Mount];Where=DIR/disk;Type=xfs   |                | /dev/a / ext4        | true
+                    [Mount]; Where = DIR/disk/ ;      |                | /dev/a / ext4        | true
+                                                      | Where=DIR/disk | /dev/a / ext4        | true
+                    ''                                | Where=DIR/disk | /dev/a / ext4        | false
+                    [Mount];Where=DIR/disk            |                | /dev/b DIR/disk ext4 | false
+                    [Mount];Where=DIR/disk;Type=tmpfs |                | /dev/a / ext4        | false
+                    [Mount];#Where=DIR/disk           |                | /dev/a / ext4        | false
+                    [Mount];Where=DIR/disk2           |                | /dev/a / ext4        | false
+                    """)
+    void mountUnitCountsLikeALineOfFstab(String own, String vendors, String mounts, boolean isMissing)
+            throws IOException {
+        Path dir = temporary.toRealPath();
+        MountTables tables = new MountTables(
+                dir.resolve("fstab"), List.of(dir.resolve("etc"), dir.resolve("lib")), dir.resolve("mounts"));
+        Files.writeString(tables.current(), mounts.replace("DIR", dir.toString()));
+        String[] units = {own, vendors};
+        for (int i = 0; i < units.length; i++) {
+            if (units[i] != null) {
+                Path unit =
+                        Files.createDirectory(tables.unitDirectories().get(i)).resolve("disk.mount");
+                Files.writeString(unit, units[i].replace(';', '\n').replace("DIR", dir.toString()));
+            }
+        }
+        assertThat(tables.unmountedAbove(dir.resolve("disk/zk"))).isEqualTo(isMissing ? dir.resolve("disk") : null);
     }
 }
