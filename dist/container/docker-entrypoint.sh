@@ -123,6 +123,11 @@ log_directory() {
         echo "$ZOO_DATA_LOG_DIR"
     fi
 }
+# Whether ZooKeeper has run on the data directory, and its log directory is gone. The server detects the loss of a log that it has used.
+has_lost_log() {
+    [ -f "$myid" ] && [ -n "$(find "$ZOO_DATA_DIR/version-2/" -maxdepth 1 -name 'snapshot.*' 2> /dev/null)" ] &&
+        [ ! -e "$ZOO_DATA_DIR/matriarch.lock" ] && [ ! -d "$ZOO_DATA_LOG_DIR/version-2" ] && ! has_log "$ZOO_DATA_DIR"
+}
 
 config=$ZOO_CONF_DIR/zoo.cfg
 if [ ! -f "$config" ]; then
@@ -131,6 +136,10 @@ if [ ! -f "$config" ]; then
     if [ -d $bitnami/version-2 ] && [ ! -d "$ZOO_DATA_DIR/version-2" ]; then
         fail "$bitnami has data of the Bitnami image, but $ZOO_DATA_DIR has none. To use it, set ZOO_DATA_DIR to $bitnami, and" \
             "ZOO_DATA_LOG_DIR to the directory of its transaction logs, which by default is the same."
+    fi
+    if has_lost_log; then
+        fail "$ZOO_DATA_DIR has snapshots, but the transaction log with the later writes is missing. Mount the previous container's log" \
+            "volume, which may be anonymous, at $ZOO_DATA_LOG_DIR. To start from the snapshots alone, set ZOO_DATA_LOG_DIR=$ZOO_DATA_DIR."
     fi
     for server in ${ZOO_SERVERS:-}; do
         [[ $server == *=* ]] || fail "invalid entry '$server' in ZOO_SERVERS: expected entries such as server.1=HOST:2888:3888;2181," \

@@ -95,7 +95,6 @@ run() {
 }
 
 # --- one server, as the official image's documentation starts it ---------------------------------------------------------
-# Mount both directories. As with the official image, an unmounted transaction log is deleted with its container.
 mkdir "$work/alone" "$work/alone.log"
 run 1 zoo1 -d -v "$work/alone:/data" -v "$work/alone.log:/datalog" --entrypoint bash localhost/matriarch:1 \
     -c 'exec /docker-entrypoint.sh zkServer.sh start-foreground' > /dev/null
@@ -116,16 +115,18 @@ podman exec zoo1 zkCli.sh get /kept 2>&1 | grep -q yes || fail "another image do
 podman rm --force --time 10 zoo1 > /dev/null
 ok "one server: user 1000, scripts, graceful stop; the next image finds the data"
 
-# refuses TEXT OPTION...: succeeds if the container exits with 2 and prints TEXT.
+# refuses TEXT OPTION...: succeeds if the container exits with $expected, by default 2, and prints TEXT.
 refuses() {
     local text=$1 code=0
     shift
     run 1 zoo1 --rm --timeout 30 "$@" localhost/matriarch:1 > "$work/refusal" 2>&1 || code=$?
-    [ $code = 2 ] && grep -q "$text" "$work/refusal"
+    [ $code = "${expected:-2}" ] && grep -q "$text" "$work/refusal"
 }
 refuses authProvider.sasl -e ZOO_ENABLE_AUTH=yes || fail "ignores Bitnami's authentication: $(cat "$work/refusal")"
 refuses ZOO_DATA_DIR -v "$work/alone:/bitnami/zookeeper/data" || fail "ignores Bitnami's volume: $(cat "$work/refusal")"
 ok "the Bitnami image's variables and volume stop the start"
+expected=10 refuses dataLogDir -v "$work/alone:/data" || fail "starts without its log volume: $(cat "$work/refusal")"
+ok "a missing log volume stops the start"
 
 # --- TLS and logins, with files as the chart takes them from its secrets ---------------------------------------------------------
 mkdir "$work/tls"

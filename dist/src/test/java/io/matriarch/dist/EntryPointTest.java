@@ -97,6 +97,28 @@ class EntryPointTest {
         assertThat(Files.readAllLines(root.resolve("CONF/zoo.cfg"))).contains("dataLogDir=" + root.resolve(expected));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "DATA/myid,                      ZOO_MY_ID=1,                2",
+        "DATA/myid,                      ZOO_DATA_LOG_DIR=ROOT/DATA, 0",
+        "DATA/myid DATA_LOG/version-2/x, ZOO_MY_ID=1,                0",
+        "DATA/myid DATA/version-2/log.1, ZOO_MY_ID=1,                0",
+        "DATA/myid DATA/matriarch.lock,  ZOO_MY_ID=1,                0",
+        "DATA/restored,                  ZOO_MY_ID=1,                0"
+    })
+    void zooKeepersSnapshotsWithoutTheirLogVolume_areRefused(String files, String variable, int exitCode)
+            throws Exception {
+        for (String name : (files + " DATA/version-2/snapshot.5").split(" ")) {
+            Files.createDirectories(root.resolve(name).getParent());
+            Files.writeString(root.resolve(name), "1");
+        }
+        assertThat(run(variable.replace("ROOT", root.toString()))).as(output).isEqualTo(exitCode);
+        if (exitCode != 0) {
+            assertThat(output).contains("ZOO_DATA_LOG_DIR=" + root.resolve("DATA"));
+            assertThat(root.resolve("CONF")).isEmptyDirectory();
+        }
+    }
+
     @Test
     void existingFiles_areKept_andAnotherIdIsReported() throws Exception {
         Files.writeString(root.resolve("CONF/zoo.cfg"), "tickTime=1");
