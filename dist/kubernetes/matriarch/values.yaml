@@ -6,8 +6,9 @@ imagePullSecrets: []
 # The number of servers: 1, 3 or 5. Change it in steps of one, even from 1 to 3, and wait until all pods are ready after each step.
 # This guarantees that every majority of the new ensemble has all committed data.
 # Without Helm, each new server waits until those with lower ordinals are serving and know each other. A server that returns with an
-# outdated volume waits too, but only if a serving server reports that it is not a member. A removed pod keeps running until the others
-# have restarted with the new membership. If a scale-down came with a bad image or config, also delete the broken pod.
+# outdated volume waits too, if it was running during the scale-down or a running server does not list it.
+# A removed pod keeps running until the others have restarted with the new membership.
+# If a scale-down came with a bad image or config, also delete the broken pod.
 replicas: 3
 # The number of servers that the ensemble was created with. Do not change it when you add servers. When you remove servers,
 # lower it so that it does not exceed replicas.
@@ -27,7 +28,8 @@ maintenance: false
 
 # Clients connect to RELEASE:2181. Additional zoo.cfg settings follow. A 4lw.commands.whitelist here replaces the chart's, so start it
 # with srvr,ruok,mntr,conf,isro,jrnl,peer.
-# Each pod keeps the zoo.cfg that it was created with in an annotation, even if its container restarts. Do not put passwords here.
+# Each pod keeps the zoo.cfg that it was created with in an annotation, even if its container restarts.
+# The chart rejects passwords here and in JVM options. Mount a secret and use passwordPath, or use a variable, as described at jvmOptions.
 # The chart sets autopurge.purgeInterval=24, unless you set it here.
 config: ""
 
@@ -76,6 +78,7 @@ resources:
   limits: {memory: 1Gi}
 # For the servers, the backup and the commands that you run in their pods, as in [-Djute.maxbuffer=4194304]. Options for the servers
 # alone, such as an agent, belong in the variable SERVER_JVMFLAGS. An option cannot contain a space: write --add-opens=a/b=c.
+# $(NAME) stands for a variable of extraEnv, which can come from a secret: -Dzookeeper.DigestAuthenticationProvider.superDigest=$(SUPER).
 # For JSON logs, add -Dmatriarch.log.format=json.
 jvmOptions: []
 

@@ -11,6 +11,7 @@
 {{- if and .Values.tls.only (regexMatch "(?m)^\\s*(clientPort\\s*[=: ]|client\\.portUnification\\s*[=: ]\\s*true)" .Values.config) }}
 {{- fail "tls.only is true, but config opens a plaintext port: remove clientPort and client.portUnification from config" }}
 {{- end }}
+{{- include "checkPasswords" . }}
 {{- $zooCfg := include "zooCfg" . }}
 {{- $quorumTls := include "wantedQuorumTls" . }}
 {{- if and (ne $quorumTls "none") (not .Values.tls.secret) }}
@@ -37,6 +38,26 @@
 {{- range .Values.extraEnv }}
 {{- with get (dict "JVMFLAGS" "jvmOptions" "ZK_SERVER_HEAP" "heapMegabytes") .name }}
 {{- fail (printf "extraEnv has a variable that the chart sets: use the value %s instead" .) }}
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{- /* Rejects a password that would be in the pods' specification or the ConfigMap. Kubernetes expands $(NAME) only in the container. */}}
+{{- define "checkPasswords" }}
+{{- $key := `[\w.-]*(?i:password|superDigest)` }}
+{{- $texts := dict "config" (regexFind (printf `(?m)^[ \t]*%s([ \t]*[=:][ \t]*\S|[ \t]+[^\s=:])` $key) (.Values.config | default "")) }}
+{{- $option := printf `-D%s=([^\s$]|\$[^(])` $key }}
+{{- $_ := set $texts "jvmOptions" (regexFind $option (include "jvmOptions" .)) }}
+{{- range .Values.extraEnv }}
+{{- $_ := set $texts (print "extraEnv's " .name) (regexFind $option (toString .value)) }}
+{{- end }}
+{{- range $place, $text := $texts }}
+{{- with regexFind $key (trimPrefix "-D" $text) }}
+{{- $fix := printf "set a variable NAME from it with extraEnv and valueFrom, and put -D%s=$(NAME) in jvmOptions" (eq $place "config" | ternary (print "zookeeper." .) .) }}
+{{- if hasSuffix "Store.password" . }}
+{{- $fix = printf "mount it with extraVolumes and extraVolumeMounts, and set %sPath=FILE instead" . }}
+{{- end }}
+{{- fail (printf "%s sets %s, which everyone who may read pods could read: keep the value in a secret, %s" $place . $fix) }}
 {{- end }}
 {{- end }}
 {{- end }}

@@ -69,6 +69,10 @@ class ValuesTest(unittest.TestCase):
             "tls.secret=tls,tls.only=true,config=sslQuorum=false": "sslQuorum",
             "tls.secret=tls,tls.only=true,config=portUnification: true": "portUnification",
             "login.secret=login,config=enforce.auth.enabled=false": "login.required",
+            "config=ssl.keyStore.password=hunter2": "ssl.keyStore.passwordPath",
+            "config= DigestAuthenticationProvider.superDigest super:hunter2": "-Dzookeeper.DigestAuthenticationProvider.superDigest=$(",
+            "jvmOptions={-Dzookeeper.SASLAuthenticationProvider.superPassword=hunter2}": "valueFrom",
+            "extraEnv[0].name=SERVER_JVMFLAGS,extraEnv[0].value=-Djavax.net.ssl.keyStorePassword=hunter2": "SERVER_JVMFLAGS",
             "heapMegabytes=1024": "1152Mi",
             "heapMegabytes=2g,resources.limits.memory=2G": "2176Mi",
             "jvmOptions={-Xmx2g}": "heapMegabytes",
@@ -77,7 +81,9 @@ class ValuesTest(unittest.TestCase):
             "storage.size=8GB": "size",
         }.items():
             with self.subTest(values):
-                self.assertIn(hint, sh(f"helm template zk \"$CHART\" --set '{values}'", fails=True))
+                message = sh(f"helm template zk \"$CHART\" --set '{values}'", fails=True)
+                self.assertIn(hint, message)
+                self.assertNotIn("hunter2", message)
 
     def test_unusual_values_are_accepted(self):
         for values in (
@@ -85,6 +91,9 @@ class ValuesTest(unittest.TestCase):
             "heapMegabytes=1g,resources.limits.memory=2000000000",
             "heapMegabytes=4096,resources.limits=null",
             "resources=null,config=null",
+            "config=ssl.keyStore.passwordPath=/keys/password\nssl.trustStore.password= \n# ssl.keyStore.password=example\ntickTime=1000",
+            "jvmOptions={-Dzookeeper.DigestAuthenticationProvider.superDigest=$(SUPER),-Dcom.sun.management.jmxremote.password.file=/a}",
+            "extraEnv[0].name=SUPER,extraEnv[0].valueFrom.secretKeyRef.name=a,extraEnv[0].valueFrom.secretKeyRef.key=b",
             "global.region=north,enabled=true",
         ):
             with self.subTest(values):
