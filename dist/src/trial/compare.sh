@@ -96,7 +96,7 @@ client_port() {
 }
 
 server_case() {
-    local serves=yes argument command job
+    local serves=yes argument command directory job
     client_port || serves=
     variable JMXDISABLE true false false
     variable JMXPORT 9999
@@ -109,6 +109,10 @@ server_case() {
     pick argument '' '' "$file" "$conf/$file"
     pick command start start foreground status stop version print-cmd uninitialized
     [ -n "$serves" ] || command=status
+    # Deliberate: Matriarch creates no database at a relative path.
+    for directory in "$data" ${log:+"$log"}; do
+        case $command:$directory in start:[!/]* | foreground:[!/]*) mkdir -p "$directory/version-2" ;; esac
+    done
     case $command in
         start)
             run zkServer.sh start "$argument"
