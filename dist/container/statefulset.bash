@@ -44,3 +44,23 @@ view_of() {
 
 # voters_of ID: prints the ids alone, as in " 1  2  3 ".
 voters_of() { view_of "$1" | sed 's/\([0-9]*\) .*/ \1 /' | tr -d '\n'; }
+
+# members_of ID: prints the ids in a running server's configuration, as in "1 2 3", even if it is not serving.
+members_of() { request GET "$1" /stopping | tr -d '\r' | sed -n 's/^Members: //Ip'; }
+
+# Succeeds if a running server does not list this one, which is then being added or removed. A server with a higher id always lists it.
+is_outsider() {
+    local other members
+    for ((other = id - 1; other > 0; other--)); do
+        members=$(members_of "$other")
+        [[ -z $members || " $members " == *" $id "* ]] || return 0
+    done
+    return 1
+}
+
+# Records on the volume that this server has to join as a new one. When it starts, the servers that know this may be down.
+joining=$ZOO_DATA_DIR/joining
+mark_joining() {
+    touch "$joining"
+    sync "$ZOO_DATA_DIR"
+}

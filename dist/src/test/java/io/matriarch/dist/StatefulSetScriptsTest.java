@@ -159,6 +159,17 @@ class StatefulSetScriptsTest {
     }
 
     @Test
+    void twoOfThreeFounders_electALeaderOnceDeclaredNew() throws Exception {
+        for (int id = 1; id <= 2; id++) {
+            ContainerScript script = run(id, 3, "may-join", "3");
+            script.awaitWaiting("touch " + volume(id).resolve("initialize"));
+            Files.createFile(volume(id).resolve("initialize"));
+            assertThat(script.exitCode()).isZero();
+        }
+        start(3, 1, 2);
+    }
+
+    @Test
     @SuppressWarnings("try") // ZooKeeper.close throws InterruptedException
     void twoLostVolumes_neverFoundAnotherEnsemble() throws Exception {
         settings.addAll(List.of("clientPort=0", "clientPortAddress=127.0.0.1"));
@@ -223,6 +234,29 @@ class StatefulSetScriptsTest {
         assertThat(run(3, 3, "may-join", "1").exitCode())
                 .as("a later cold start")
                 .isZero();
+    }
+
+    @Test
+    void volumesFromBeforeAScaleDown_waitEvenIfNoServerRuns() throws Exception {
+        start(3, 1, 2, 3);
+        assertThat(run(3, 3, "may-stop", "0").exitCode()).isZero();
+        assertThat(run(3, 3, "may-join", "3").exitCode())
+                .as("an ordinary restart")
+                .isZero();
+
+        stop(1);
+        start(1, 1);
+        for (int id = 3; id >= 2; id--) {
+            run(id, 3, "may-stop", "0").exitCode();
+            stop(id);
+        }
+        stop(1);
+
+        ContainerScript third = run(3, 3, "may-join", "3");
+        third.awaitWaiting("server 1 is serving");
+        assertThat(run(2, 3, "may-join", "3").exitCode()).isZero();
+        start(3, 1, 2);
+        assertThat(third.exitCode()).isZero();
     }
 
     @Test
