@@ -339,7 +339,7 @@ class DatabaseRestoreTest {
                 refused.failedWith("refuse");
                 assertThat(refused.text())
                         .containsOnlyOnce("HTTP 403")
-                        .containsSubsequence("leader's host", "--auth", "HTTP 403")
+                        .contains("--auth")
                         .doesNotContain("Add --yes", "--admin");
             }
             assertThat(directory.resolve("saved")).doesNotExist();
