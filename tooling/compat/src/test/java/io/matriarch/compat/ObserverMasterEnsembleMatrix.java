@@ -56,6 +56,12 @@ class ObserverMasterEnsembleMatrix {
     void writesThroughObserversOutliveTheirFollowerAndTheLeader(String name, List<Flavor> flavors) throws Exception {
         EnsembleProcess ensemble = SERVERS.create(
                 name.replaceAll("[^A-Za-z]+", "-"), flavors, ObserverMasterEnsembleMatrix::withObserversAtFollowers);
+        // The leader never sees an observer of a follower, so that observer does not end the generated session secret.
+        if (flavors.get(3) == Flavor.APACHE) {
+            for (ServerProcess server : ensemble.servers()) {
+                server.useZooKeeperPasswords();
+            }
+        }
         ensemble.startAll();
         ensemble.awaitServing(BOUND);
         List<ServerProcess> observers = ensemble.servers().subList(3, 5);
