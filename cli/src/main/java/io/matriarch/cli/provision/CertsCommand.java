@@ -281,8 +281,8 @@ public final class CertsCommand extends ProvisionCommand.Group {
                 ensemble.distributeCertificates();
             }
             if (finishes) {
-                print("The rotation is complete, and the servers accept no new connection with an old certificate.");
-                print("If a key was stolen, also restart one server at a time, and give the clients their new ca.pem.");
+                print("The rotation is complete, and the servers keep no connection with an old certificate.");
+                print("If a key was stolen, also give the clients their new ca.pem.");
             } else {
                 print("The servers trust the old and the new authorities.\n" + handOut(ensemble.directory()));
                 print("\nThen run: " + command("certs rotate --finish", root));

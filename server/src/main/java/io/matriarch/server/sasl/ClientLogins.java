@@ -33,9 +33,7 @@ final class ClientLogins {
 
     /** Whether a new login with this password would succeed. */
     boolean accepts(QuorumSasl.Password used) {
-        return current() instanceof QuorumSasl.Passwords known
-                && (used.password().equals(known.byUser().get(used.user()))
-                        || used.password().equals(known.alternatesByUser().get(used.user())));
+        return Digest.accepts(current(), used);
     }
 
     private QuorumSasl.Acceptor current() {

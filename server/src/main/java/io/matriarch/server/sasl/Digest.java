@@ -98,6 +98,13 @@ final class Digest {
         }
     }
 
+    /** Whether a new login with this password would succeed. A connection is closed once that no longer holds for its password. */
+    static boolean accepts(QuorumSasl.@Nullable Acceptor acceptor, QuorumSasl.Password used) {
+        return acceptor instanceof QuorumSasl.Passwords known
+                && (used.password().equals(known.byUser().get(used.user()))
+                        || used.password().equals(known.alternatesByUser().get(used.user())));
+    }
+
     private static @Nullable String passwordOf(String user, QuorumSasl.Passwords known, byte[] response) {
         String alternate = known.alternatesByUser().get(user);
         return alternate != null && new DigestResponse(response).isComputedWith(user, alternate)

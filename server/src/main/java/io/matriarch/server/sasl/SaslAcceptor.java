@@ -1,10 +1,12 @@
 package io.matriarch.server.sasl;
 
+import io.matriarch.server.config.QuorumSasl;
 import io.matriarch.server.link.Gate;
 import io.matriarch.wire.quorum.AuthPacket;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.security.sasl.SaslException;
 import org.jspecify.annotations.Nullable;
@@ -17,21 +19,28 @@ final class SaslAcceptor extends SaslStage {
     /** The maximum number of challenges, as in ZooKeeper. */
     private static final int MAX_ROUNDS = 5;
 
-    private final Supplier<SaslExchange> dialogues;
+    private final Supplier<AcceptorExchange> dialogues;
     private final boolean requires;
-    private @Nullable SaslExchange dialogue;
+    private final Consumer<QuorumSasl.Password> admitted;
+    private @Nullable AcceptorExchange dialogue;
     private int rounds;
 
-    /** If authentication is optional, the timeout is halved. A server that does not authenticate might never send anything. */
+    /**
+     * If authentication is optional, the timeout is halved. A server that does not authenticate might never send anything.
+     *
+     * @param admitted receives the password, if the connection is accepted only because of one
+     */
     SaslAcceptor(
-            Supplier<SaslExchange> dialogues,
+            Supplier<AcceptorExchange> dialogues,
             Executor executor,
             boolean requires,
             int timeoutMillis,
-            Gate.Passage passage) {
+            Gate.Passage passage,
+            Consumer<QuorumSasl.Password> admitted) {
         super(executor, requires ? timeoutMillis : Math.max(1, timeoutMillis / 2), passage);
         this.dialogues = dialogues;
         this.requires = requires;
+        this.admitted = admitted;
     }
 
     @Override
@@ -40,7 +49,7 @@ final class SaslAcceptor extends SaslStage {
             goOnOrRefuse(context, "it did not authenticate; set quorum.auth.learnerRequireSasl=true on that server");
             return;
         }
-        SaslExchange current = dialogue == null ? dialogues.get() : dialogue;
+        AcceptorExchange current = dialogue == null ? dialogues.get() : dialogue;
         dialogue = current;
         AuthPacket packet = packetOf(in);
         if (packet == null) {
@@ -53,9 +62,13 @@ final class SaslAcceptor extends SaslStage {
         runMechanism(context, () -> current.answer(token), challenge -> onEvaluated(context, current, challenge));
     }
 
-    private void onEvaluated(ChannelHandlerContext context, SaslExchange current, byte @Nullable [] challenge)
+    private void onEvaluated(ChannelHandlerContext context, AcceptorExchange current, byte @Nullable [] challenge)
             throws SaslException {
         if (current.isComplete()) {
+            QuorumSasl.Password used = current.password();
+            if (requires && used != null) {
+                admitted.accept(used);
+            }
             send(context, AuthPacket.Status.SUCCESS, challenge);
             pass(context);
         } else if (++rounds > MAX_ROUNDS) {

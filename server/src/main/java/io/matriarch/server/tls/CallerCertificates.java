@@ -41,6 +41,10 @@ public final class CallerCertificates {
         return clients.material();
     }
 
+    TrustedConnections connections() {
+        return clients.connections();
+    }
+
     /** Whether a client's certificate satisfies {@code admin.needClientAuth}. */
     boolean admitsClients() {
         return admitsClients;

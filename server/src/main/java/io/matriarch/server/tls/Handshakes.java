@@ -5,6 +5,7 @@ import io.matriarch.server.link.Gate;
 import io.matriarch.server.link.RepeatedWarnings;
 import io.matriarch.server.link.SilentSoFar;
 import io.matriarch.server.metrics.HandshakeMeter;
+import io.matriarch.server.tls.TrustedConnections.Remote;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.EventLoop;
@@ -21,6 +22,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
@@ -107,7 +110,8 @@ final class Handshakes {
             if (meter != null && limit > 0 && meter.underWay() >= limit) {
                 rejectOverLimit(channel, meter, passage);
             } else {
-                startHandshake(channel, context.server().newEngine(channel.alloc()), worthwhile, other, passage);
+                Supplier<SslHandler> tls = () -> newHandler(context.server().newEngine(channel.alloc()), worthwhile);
+                startHandshake(channel, Remote.CLIENT, tls, other, passage);
             }
         };
         if (!isUnified) {
@@ -141,12 +145,12 @@ final class Handshakes {
     /** Starts the handshake on an outgoing connection to {@code host}. */
     void begin(Channel channel, String host, int port, RemoteEndpoint other, Gate.Passage passage) {
         channel.pipeline().addLast(HELD, new DecryptedInputBuffer());
-        startHandshake(channel, context.client().newEngine(channel.alloc(), host, port), threads, other, passage);
+        Supplier<SslHandler> tls = () -> newHandler(context.client().newEngine(channel.alloc(), host, port), threads);
+        startHandshake(channel, Remote.SERVER, tls, other, passage);
     }
 
-    private void startHandshake(
-            Channel channel, SSLEngine engine, Executor steps, RemoteEndpoint other, Gate.Passage passage) {
-        SslHandler tls = new SslHandler(engine, steps) {
+    private static SslHandler newHandler(SSLEngine engine, Executor steps) {
+        return new SslHandler(engine, steps) {
             @Override
             public void exceptionCaught(ChannelHandlerContext handlerContext, Throwable cause) throws Exception {
                 // A step can fail after the connection has closed. No handler is left then, so Netty would log it.
@@ -155,6 +159,12 @@ final class Handshakes {
                 }
             }
         };
+    }
+
+    private void startHandshake(
+            Channel channel, Remote remote, Supplier<SslHandler> handler, RemoteEndpoint other, Gate.Passage passage) {
+        Consumer<String> report = why -> warnings.warn("closed the connection with " + other.name() + ": " + why);
+        SslHandler tls = context.connections().add(channel, remote, report, handler);
         if (meter != null) {
             meter.began();
         }
@@ -168,7 +178,7 @@ final class Handshakes {
                 refuse(channel, passage, "it closed the connection without sending data");
             } else {
                 String why = HandshakeFailure.explain(
-                        done.cause(), other, materialOf(engine).config());
+                        done.cause(), other, materialOf(tls.engine()).config());
                 if (HandshakeFailure.isHangUp(done.cause())) {
                     // This also happens normally when either side closes a connection that it no longer needs.
                     warnings.warnIfRepeated(why);

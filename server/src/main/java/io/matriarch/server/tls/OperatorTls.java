@@ -3,12 +3,15 @@ package io.matriarch.server.tls;
 import io.matriarch.server.config.QuorumTls;
 import io.matriarch.server.internal.Internal;
 import io.matriarch.server.link.Gate;
+import io.matriarch.server.tls.TrustedConnections.Remote;
 import io.matriarch.wire.election.HostPort;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslHandler;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,7 +63,13 @@ public final class OperatorTls implements Gate {
 
     /** Adds the TLS handler. Later handlers receive no data until the handshake completes. */
     private void beginTls(Channel channel) {
-        channel.pipeline().addLast(server().newHandler(channel.alloc()));
+        Supplier<SslHandler> tls = () -> context.connections()
+                .add(channel, Remote.CALLER, why -> {}, () -> server().newHandler(channel.alloc()));
+        channel.pipeline()
+                .addLast(
+                        callers == null
+                                ? tls.get()
+                                : callers.connections().add(channel, Remote.CALLER, why -> {}, tls));
     }
 
     private SslContext server() {

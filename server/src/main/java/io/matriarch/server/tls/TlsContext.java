@@ -41,6 +41,8 @@ public final class TlsContext {
     private final List<QuorumTls> directions;
 
     private final boolean connectsToPeers;
+    private final TrustedConnections connections = new TrustedConnections(
+            remote -> remote == TrustedConnections.Remote.SERVER ? outgoingMaterial() : material());
     private volatile Tested current;
     private volatile @Nullable String reloadFailure;
 
@@ -141,6 +143,10 @@ public final class TlsContext {
         return fields;
     }
 
+    TrustedConnections connections() {
+        return connections;
+    }
+
     SslContext server() {
         return material().server();
     }
@@ -203,7 +209,7 @@ public final class TlsContext {
     /**
      * Reloads the stores if reloading is enabled and their content has changed. Call it periodically. New content is loaded only when two
      * consecutive calls see it, because a file that is being written can look complete. If it is rejected, the previous keys remain in use
-     * and {@link #reloadFailure} gives the reason.
+     * and {@link #reloadFailure} gives the reason. A reload closes the connections that depend on a removed CA.
      *
      * @return whether the stores were reloaded
      */
@@ -230,13 +236,14 @@ public final class TlsContext {
             rejectIfWorse(next, now);
             current = next;
             reloadFailure = null;
-            return true;
         } catch (RuntimeException e) {
             // The JDK's parsers throw various unchecked exceptions for damaged files.
             reloadFailure = e instanceof TlsException ? e.getMessage() : e.toString();
             rejectedAt = now;
             return false;
         }
+        connections.closeUntrusted();
+        return true;
     }
 
     private List<TlsMaterial.Source> readStores() {

@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Date;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -82,7 +83,7 @@ record TlsMaterial(
             KeyStore trustStore = source.trust().parse(true);
             factory.init(trustStore);
             X509ExtendedTrustManager httpTrust = managerOf(factory);
-            X509ExtendedTrustManager trust = withoutRevocation(httpTrust);
+            X509ExtendedTrustManager trust = withoutRevocation(httpTrust, null);
 
             SslContext server = common(SslContextBuilder.forServer(keys), config, trust)
                     .clientAuth(clientAuthOf(config))
@@ -124,7 +125,7 @@ record TlsMaterial(
     }
 
     /** The JDK's own check would override crl=false, and would block the event loop while it fetches a revocation list. */
-    private static X509ExtendedTrustManager withoutRevocation(X509ExtendedTrustManager trust)
+    private static X509ExtendedTrustManager withoutRevocation(X509ExtendedTrustManager trust, @Nullable Instant at)
             throws GeneralSecurityException {
         Set<TrustAnchor> anchors = Stream.of(trust.getAcceptedIssuers())
                 .map(certificate -> new TrustAnchor(certificate, null))
@@ -135,9 +136,30 @@ record TlsMaterial(
 
         PKIXBuilderParameters parameters = new PKIXBuilderParameters(anchors, null);
         parameters.setRevocationEnabled(false);
+        parameters.setDate(at == null ? null : Date.from(at));
         TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
         factory.init(new CertPathTrustManagerParameters(parameters));
         return managerOf(factory);
+    }
+
+    /** Whether a handshake at the Unix time {@code atMillis} would have accepted the chain of a server or a client. Ignores revocation. */
+    boolean trusts(List<X509Certificate> chain, boolean isServer, long atMillis) {
+        if (trusted.isEmpty()) {
+            return false;
+        }
+        X509Certificate[] presented = chain.toArray(X509Certificate[]::new);
+        try {
+            X509ExtendedTrustManager then = withoutRevocation(trust, Instant.ofEpochMilli(atMillis));
+            if (isServer) {
+                // TLS 1.3 has this name for every key exchange.
+                then.checkServerTrusted(presented, "UNKNOWN");
+            } else {
+                then.checkClientTrusted(presented, presented[0].getPublicKey().getAlgorithm());
+            }
+            return true;
+        } catch (GeneralSecurityException e) {
+            return false;
+        }
     }
 
     /** Returns the best chain for each key algorithm. The JDK does not present an expired certificate if it has a valid one. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.ConfigCheck;
 import io.matriarch.server.config.QuorumSasl;
 import io.matriarch.server.config.ReloadableJaas;
@@ -28,6 +29,8 @@ import javax.security.sasl.SaslException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the reloading of the JAAS file and the steps of "Password rotation" in docs/guide/authentication.md. */
 @Timeout(60)
@@ -171,16 +174,54 @@ class PasswordRotationTest {
                     change(configs.get(changed), files.get(changed), step);
                     for (int from = 0; from < 2; from++) {
                         connect(ports, servers.get(from), --link, 2 - from);
-                        events.get(from).next(Event.LeaderLinkUp.class);
-                        events.get(1 - from).next(Event.LearnerLinkUp.class);
+                        // The last step closes the earlier connections.
+                        events.get(from).nextSkipping(Event.LinkDown.class, Event.LeaderLinkUp.class);
+                        events.get(1 - from).nextSkipping(Event.LinkDown.class, Event.LearnerLinkUp.class);
                     }
                 }
             }
             change(configs.get(0), files.get(0), original);
             connect(ports, servers.get(0), --link, 2);
-            assertThat(events.get(0).next(Event.LinkDown.class).reason()).contains("rejected", "zk");
+            Event.LinkDown down;
+            do {
+                down = events.get(0).next(Event.LinkDown.class);
+            } while (down.link().value() != link);
+            assertThat(down.reason()).contains("rejected", "zk");
         }
         assertThat(warnings).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    @VerifyTier
+    void withdrawnQuorumPassword_closesOnlyTheConnectionsThatUsedIt(int changed) throws Exception {
+        String both = "user_zk=old alternate_zk=new";
+        List<Path> files = List.of(
+                Files.writeString(dir.resolve("1.conf"), quorum(both, "old")),
+                Files.writeString(dir.resolve("2.conf"), quorum(both, "old")));
+        List<ServerConfig> configs = List.of(read(files.get(0), ENSEMBLE), read(files.get(1), ENSEMBLE));
+        List<RecordedEvents> events = List.of(new RecordedEvents(), new RecordedEvents());
+        try (PeerPorts ports = new PeerPorts(dir, "127.0.0.1", 40, 20_000)) {
+            QuorumPort follower =
+                    ports.quorumPort(1, configs.get(0).quorumSasl().orElseThrow(), events.get(0));
+            ports.onLoop(ports.quorumPort(2, configs.get(1).quorumSasl().orElseThrow(), events.get(1))::listen);
+            List<LinkId> links = new ArrayList<>();
+            for (long link : List.of(-1L, -2L)) {
+                connect(ports, follower, link, 2);
+                links.add(events.get(0).next(Event.LeaderLinkUp.class).link());
+                links.add(events.get(1).next(Event.LearnerLinkUp.class).link());
+                change(configs.get(0), files.get(0), quorum(both, "new"));
+            }
+
+            change(configs.get(changed), files.get(changed), quorum("user_zk=new alternate_zk=next", "next"));
+
+            for (int side = 0; side < 2; side++) {
+                assertThat(events.get(side).next(Event.LinkDown.class).link()).isEqualTo(links.get(side));
+            }
+            ports.onLoop(() -> {});
+            assertThat(events).allMatch(RecordedEvents::isEmpty);
+            assertThat(events.get(changed).nextTrace().toString()).contains("user zk", "removed");
+        }
     }
 
     @Test

@@ -47,6 +47,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A follower resumes a TLS session with a new leader to which it has never connected as a learner (ELECTION-1.9). */
 @Timeout(60)
@@ -182,14 +184,38 @@ class PeerResumptionTest {
 
     @Test
     void aReloadedTrustStoreAppliesDespiteTheSession() throws Exception {
-        KeyStores.writeTrustStore(leader.trust, leader.identity.certificate());
-        leader.context.reloadIfChanged(Instant.now());
-        assertThat(leader.context.reloadIfChanged(Instant.now())).isTrue();
+        trust(leader, leader.identity.certificate());
 
         connect();
 
         assertThat(leader.events.nextTrace().toString()).contains("certificate");
         assertThat(leader.events.isEmpty()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void eitherSideClosesTheConnection_onlyWhenItsCaIsRemoved(boolean isLeader) throws Exception {
+        Server changed = isLeader ? leader : follower;
+        X509Certificate other = TestIdentity.root("other").certificate();
+        trust(changed, ca.certificate(), other);
+        connect();
+        leader.events.next(Event.LearnerLinkUp.class);
+        follower.events.next(Event.LeaderLinkUp.class);
+
+        trust(changed, ca.certificate());
+        onLoop(() -> {});
+        assertThat(changed.events.isEmpty() && !changed.events.hasTraces()).isTrue();
+
+        trust(changed, changed.identity.certificate());
+        leader.events.next(Event.LinkDown.class);
+        follower.events.next(Event.LinkDown.class);
+        assertThat(changed.events.nextTrace().toString()).contains(isLeader ? "CN=zk1" : "CN=zk2", "trust store");
+    }
+
+    private static void trust(Server server, X509Certificate... trusted) {
+        KeyStores.writeTrustStore(server.trust, trusted);
+        server.context.reloadIfChanged(Instant.now());
+        assertThat(server.context.reloadIfChanged(Instant.now())).isTrue();
     }
 
     private void onLoop(Runnable action) {

@@ -18,6 +18,7 @@ import java.nio.file.attribute.FileTime;
 import java.security.KeyPairGenerator;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -316,6 +317,21 @@ class TlsContextTest {
         pem("ca.pem", ca.certificatePem() + next.certificatePem());
         assertThat(reload(outsider)).isTrue();
         assertThatThrownBy(() -> connect(outsider, servers.get(0))).isInstanceOf(SSLException.class);
+    }
+
+    @Test
+    void anOpenConnectionIsVerifiedAsOfItsHandshake() {
+        TlsMaterial material = forPeers().material();
+        List<X509Certificate> chain = List.of(ca.issue("ann", 10).certificate());
+        X509Certificate foreign = TestIdentity.root("ca").issue("ann", 10).certificate();
+        long nowMillis = System.currentTimeMillis();
+        for (boolean isServer : List.of(true, false)) {
+            assertThat(material.trusts(chain, isServer, nowMillis)).isTrue();
+            assertThat(material.trusts(chain, isServer, nowMillis + MONTH.toMillis()))
+                    .isFalse();
+            assertThat(material.trusts(List.of(foreign, ca.certificate()), isServer, nowMillis))
+                    .isFalse();
+        }
     }
 
     @Test
