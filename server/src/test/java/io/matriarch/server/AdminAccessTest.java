@@ -53,8 +53,8 @@ class AdminAccessTest {
     private static final int EPHEMERAL = 1;
     private static final List<String> OPERATOR_COMMANDS =
             List.of("envi", "sysp", "icfg", "srst", "crst", "orst", "stmk?traceMask=1");
-    private static final List<String> MONITORING_COMMANDS = List.of(
-            "ruok", "mntr", "srvr", "stat", "cons", "conf", "dirs", "isro", "lead", "wchs", "zabstate", "hash", "lsnp");
+    private static final List<String> MONITORING_COMMANDS =
+            List.of("ruok", "mntr", "srvr", "stat", "conf", "dirs", "isro", "lead", "wchs", "zabstate", "hash", "lsnp");
 
     @TempDir
     Path dir;
@@ -261,8 +261,48 @@ class AdminAccessTest {
         start(REQUIRED, "skipACL=yes");
         connect("owner");
         assertOnlyMonitoringIsOpen();
-        assertThat(get("cons", null).body()).contains("remote_socket_address").doesNotContain("session_id");
         assertThat(get("cons", SUPER).body()).contains("session_id");
+    }
+
+    private String word(String word) throws IOException {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.clientPort())) {
+            socket.getOutputStream().write(word.getBytes(StandardCharsets.US_ASCII));
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    private List<String> metrics(@Nullable String authorization) throws Exception {
+        return List.of(
+                http.send(request("/metrics", authorization).build(), BodyHandlers.ofString())
+                        .body(),
+                get("mntr", authorization).body());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"open", "login", "unreadable root"})
+    void monitoringNamesOnlyTheZnodesAndClientsThatTheCallerCouldLearnOf(String kind) throws Exception {
+        start(kind.equals("login") ? REQUIRED : "", "4lw.commands.whitelist=mntr,stat");
+        Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.clientPort());
+        BlockingClient owner = new BlockingClient(socket, 30_000);
+        clients.add(owner);
+        owner.ask(new Request.Auth(0, "digest", Bytes.utf8("owner:secret")));
+        owner.ask(create("/merger", 0, world(Permission.ALL)));
+        owner.ask(new Request.GetData("/merger", false));
+        if (kind.equals("unreadable root")) {
+            owner.ask(new Request.SetAcl("/", List.of(owner(Permission.ALL)), -1));
+        }
+        String address = "127.0.0.1:" + socket.getLocalPort();
+
+        List<String> anonymous = new ArrayList<>(metrics(null));
+        anonymous.add(word("mntr"));
+        assertThat(anonymous).allSatisfy(page -> {
+            assertThat(page).contains("znode_count");
+            assertThat(page.contains("merger")).as("names the znode").isEqualTo(kind.equals("open"));
+        });
+        assertThat(List.of(get("cons", null).body(), get("stat", null).body(), word("stat")))
+                .allMatch(page -> page.contains(address) != kind.equals("login"));
+        assertThat(metrics(kind.equals("login") ? SUPER : OWNER)).allMatch(page -> page.contains("merger"));
+        assertThat(get("stat", SUPER).body()).contains(address);
     }
 
     @Test
@@ -324,7 +364,7 @@ class AdminAccessTest {
         assertThat(status("snapshot", STRANGER)).isEqualTo(403);
         assertThat(restore(backup(), "ip")).isEqualTo(403);
         List<String> closed = new ArrayList<>(OPERATOR_COMMANDS);
-        closed.addAll(List.of("dump", "wchc", "wchp"));
+        closed.addAll(List.of("cons", "dump", "wchc", "wchp"));
         for (String command : closed) {
             assertThat(List.of(status(command, null), status(command, STRANGER), status(command, SUPER)))
                     .as(command)

@@ -10,14 +10,22 @@ import io.matriarch.harness.tls.KeyStores;
 import io.matriarch.harness.tls.TestIdentity;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.ServerConfig;
+import io.matriarch.wire.client.Request;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.Certificate;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -190,6 +198,63 @@ class TlsOperationsTest {
         assertThat(query("mntr"))
                 .contains("client_matriarch_certificate_expiry_timestamp_seconds\t"
                         + expired.certificate().getNotAfter().toInstant().getEpochSecond());
+    }
+
+    private Socket connect(int port, TestIdentity client) throws Exception {
+        Socket socket =
+                KeyStores.context(client, ca).getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), port);
+        socket.setSoTimeout(15_000);
+        return socket;
+    }
+
+    /** Sends a request on a connection that stays open, and returns the status line. */
+    private static String probe(Socket socket) throws IOException {
+        socket.getOutputStream().write("HEAD /livez HTTP/1.1\r\nHost: x\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+        return new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII))
+                .lines()
+                .takeWhile(line -> !line.isEmpty())
+                .toList()
+                .get(0);
+    }
+
+    @Test
+    void removedCa_closesOnlyTheConnectionsThatDependOnIt() throws Exception {
+        TestIdentity removed = TestIdentity.root("removed");
+        Files.writeString(dir.resolve("ca.pem"), ca.certificatePem() + removed.certificatePem());
+        start(SECURE + HTTPS + "admin.needClientAuth=true\n");
+        TestIdentity ann = removed.issue("ann", 10);
+        try (Socket ofAnn = connect(server.secureClientPort(), ann);
+                Socket ofAnnOverHttps = connect(server.adminPort(), ann);
+                BlockingClient bob = new BlockingClient(connect(server.secureClientPort(), own), 40_000);
+                Socket ofBobOverHttps = connect(server.adminPort(), own)) {
+            new BlockingClient(ofAnn, 40_000).ask(new Request.GetData("/", false));
+            assertThat(List.of(probe(ofAnnOverHttps), probe(ofBobOverHttps))).allMatch(line -> line.contains(" 200 "));
+
+            Files.writeString(dir.resolve("ca.pem"), ca.certificatePem());
+
+            assertThat(ofAnn.getInputStream().read()).isEqualTo(-1);
+            assertThat(ofAnnOverHttps.getInputStream().read()).isEqualTo(-1);
+            assertThat(new String[] {nextLine(), nextLine()}).allMatch(line -> line.contains("reloaded"));
+            assertThat(bob.ask(new Request.GetData("/", false)).length()).isPositive();
+            assertThat(probe(ofBobOverHttps)).contains(" 200 ");
+        }
+    }
+
+    @Test
+    void expiringClientCertificate_isReportedWithoutItsSubjectToStrangers() throws Exception {
+        start(SECURE + "admin.enableServer=true\nadmin.serverPort=0\nadmin.serverAddress=127.0.0.1\n");
+        TestIdentity ann = ca.issue("ann", TestIdentity.newKeys("EC"), -360, 5);
+        try (BlockingClient client = new BlockingClient(connect(server.secureClientPort(), ann), 40_000)) {
+            client.ask(new Request.GetData("/", false));
+            URI metrics = URI.create("http://127.0.0.1:" + server.adminPort() + "/metrics");
+            assertThat(HttpClient.newHttpClient()
+                            .send(HttpRequest.newBuilder(metrics).build(), BodyHandlers.ofString())
+                            .body())
+                    .contains(
+                            "\nmatriarch_client_certificate_expiring 1",
+                            "\nmatriarch_certificate_expiry_timestamp_seconds{")
+                    .doesNotContain("CN=ann");
+        }
     }
 
     @Test

@@ -15,6 +15,7 @@ import io.matriarch.server.http.HttpRequest;
 import io.matriarch.server.internal.inspection.CallerAccess;
 import io.matriarch.server.internal.inspection.GuardedServer;
 import io.matriarch.server.internal.inspection.VisibleEntries;
+import io.matriarch.server.metrics.VisibleNames;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Id;
 import io.matriarch.wire.Permission;
@@ -54,6 +55,7 @@ final class AdminCaller {
             "Present a client certificate over HTTPS, or send 'Authorization: digest USER:PASSWORD',"
                     + " for the superuser or for an identity that has the role in " + IsolationPolicy.PATH + ".";
     private static final String IP = "ip";
+    private static final String X509 = "x509";
     private static final List<String> PROXY_HEADERS = List.of("X-Forwarded-For", "Forwarded", "X-Real-IP", "Via");
     private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.\\d{1,3}){3}|\\[?(::|(0:){7})1]?");
 
@@ -213,8 +215,40 @@ final class AdminCaller {
     }
 
     private boolean canSend(@Nullable String word) {
-        Set<String> whitelist = config.fourLetterWords();
-        return word != null && (whitelist.contains("*") || whitelist.contains(word)) && canConnect();
+        return word != null && isWhitelisted(word) && canConnect();
+    }
+
+    private boolean isWhitelisted(String word) {
+        return config.fourLetterWords().contains("*")
+                || config.fourLetterWords().contains(word);
+    }
+
+    /** Returns the names that monitoring data may show to the caller. */
+    VisibleNames visibleNames(DataTree tree) {
+        return visibleNames(aclOf(tree, "/"));
+    }
+
+    /** Like {@link #visibleNames(DataTree)}, on any thread. {@code rootAcl} is null if it is unknown. */
+    VisibleNames visibleNames(@Nullable List<Acl> rootAcl) {
+        if (isIsolated() || bypassesAcls()) {
+            return VisibleNames.allIf(role().mayMonitor());
+        }
+        boolean hasCertificate = identities.stream().anyMatch(id -> X509.equals(id.scheme()));
+        boolean connects = hasCertificate || canConnect();
+        Set<String> required = config.clientAccess().rules().required();
+        boolean isServed = (connects
+                        && (required.isEmpty() || required.contains(IP) || (hasCertificate && required.contains(X509))))
+                || (rootAcl != null && access.isAdministrator(rootAcl, identities));
+        // The words cons and busy exist to list these names, so enabling one publishes them.
+        return new VisibleNames(
+                isServed || (connects && isWhitelisted("cons")),
+                (isServed && rootAcl != null && has(Permission.READ, rootAcl)) || (connects && isWhitelisted("busy")));
+    }
+
+    /** Returns why the caller may list no connections, or null if it may. With isolation, every caller may list its own. */
+    @Nullable
+    String whyNotListConnections(DataTree tree) {
+        return isIsolated() || visibleNames(tree).ofClients() ? null : whyNotAdmitted();
     }
 
     /** Returns why the isolation policy does not let the caller administer the server, or null if it does. */

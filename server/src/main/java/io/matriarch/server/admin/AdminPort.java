@@ -11,7 +11,8 @@ import io.matriarch.server.http.HttpHandler;
 import io.matriarch.server.http.HttpRequest;
 import io.matriarch.server.internal.Internal;
 import io.matriarch.server.internal.inspection.CallerAccess;
-import io.matriarch.server.metrics.MetricsCollector;
+import io.matriarch.server.metrics.PrometheusText;
+import io.matriarch.server.metrics.VisibleNames;
 import io.matriarch.server.tls.CallerCertificates;
 import io.matriarch.server.tls.MemberCertificates;
 import io.matriarch.wire.Id;
@@ -55,7 +56,7 @@ public final class AdminPort implements HttpHandler {
             Set.of("connections", "dump", "session_record", "stats", "watches", "watches_by_path");
 
     /** The routes that do not depend on the caller, unless applications are isolated. */
-    private static final Set<String> ANONYMOUS = Set.of("/livez", "/readyz", "/leader", "/stopping", "/metrics");
+    private static final Set<String> ANONYMOUS = Set.of("/livez", "/readyz", "/leader", "/stopping");
 
     /** The commands that appear in the audit log. */
     private static final Set<String> AUDITED = Set.of(
@@ -120,9 +121,10 @@ public final class AdminPort implements HttpHandler {
 
     private static CompletableFuture<HttpAnswer> scrape(HttpRequest request, @Nullable AskedServer running) {
         return running == null
-                ? MetricsCollector.scrape(null, false)
-                : MetricsCollector.scrape(
-                        running.measured(), Commands.roleOf(running, request).mayMonitor());
+                ? done(HttpAnswer.text(503, "this server is starting\n"))
+                : Commands.readings(running, request)
+                        .thenApply(
+                                readings -> HttpAnswer.of(200, PrometheusText.CONTENT_TYPE, readings.prometheusPage()));
     }
 
     private CompletableFuture<HttpAnswer> route(HttpRequest request, @Nullable AskedServer running) {
@@ -296,10 +298,21 @@ public final class AdminPort implements HttpHandler {
     @Internal
     public static Predicate<String> visiblePaths(
             ServerConfig config, DataTree tree, InetAddress address, List<Id> identities) {
+        return senderOfWord(config, tree, address, identities).visiblePaths(tree, "busy");
+    }
+
+    /** Returns the names that a four-letter word may show to its caller, without isolation. */
+    @Internal
+    public static VisibleNames visibleNames(
+            ServerConfig config, DataTree tree, InetAddress address, List<Id> identities) {
+        return senderOfWord(config, tree, address, identities).visibleNames(tree);
+    }
+
+    private static AdminCaller senderOfWord(
+            ServerConfig config, DataTree tree, InetAddress address, List<Id> identities) {
         return new AdminCaller(config, tree::isolation, address.getHostAddress(), address.isLoopbackAddress())
                 .withAddress()
-                .with(identities)
-                .visiblePaths(tree, "busy");
+                .with(identities);
     }
 
     /** Returns why a local caller without credentials may not run a command that ZooKeeper would run, or null if it may run all. */

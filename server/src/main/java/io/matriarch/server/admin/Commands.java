@@ -6,6 +6,7 @@ import io.matriarch.server.http.BlockingWork;
 import io.matriarch.server.http.HttpRequest;
 import io.matriarch.server.internal.inspection.CallerAccess;
 import io.matriarch.server.internal.inspection.ConnectionStatus;
+import io.matriarch.server.metrics.Readings;
 import io.matriarch.wire.Id;
 import java.util.Collections;
 import java.util.HashMap;
@@ -29,7 +30,9 @@ final class Commands {
                     })
                     .forOperators("crst"),
             Command.ofService(
-                    "connections cons", (server, request) -> Command.list(server, now -> connections(now, request))),
+                            "connections cons",
+                            (server, request) -> Command.list(server, now -> connections(now, request)))
+                    .guardedBy(AdminCaller::whyNotListConnections),
             Command.ofService(
                     "dirs", (server, request) -> blocking(() -> ServerReports.directorySizes(server.config()))),
             Command.ofPaths("dump", "dump", ClientReports::dump),
@@ -51,17 +54,15 @@ final class Commands {
                     "last_snapshot lsnp",
                     (server, request) -> blocking(() -> ServerReports.lastSnapshot(server.config()))),
             Command.ofService("leader lead", (server, request) -> EnsembleReports.leader(server)),
-            Command.always(
-                    "monitor mntr",
-                    (server, request) -> server.measured().readings().thenApply(readings -> readings.forCaller(
-                                    roleOf(server, request).mayMonitor())
-                            .monitorFields())),
+            Command.always("monitor mntr", (server, request) -> readings(server, request)
+                    .thenApply(Readings::monitorFields)),
             Command.ofService("observer_connection_stat_reset orst", now -> {
                         now.resetObservers();
                         return Map.of();
                     })
                     .forOperators(null),
-            Command.ofService("observers obsr", Commands::observers),
+            Command.ofService(
+                    "observers obsr", (server, request) -> Command.ask(server, now -> observers(now, request))),
             Command.ofService("ruok", now -> Map.of()),
             Command.ofService("server_stats srvr", (server, request) -> ServerReports.statistics(server, null)),
             SessionHistoryCommand.COMMAND,
@@ -75,8 +76,7 @@ final class Commands {
                         return Map.of();
                     })
                     .forOperators("srst"),
-            Command.ofService(
-                    "stats stat", (server, request) -> ServerReports.statistics(server, roleOf(server, request))),
+            Command.ofService("stats stat", Commands::statistics),
             Command.always(
                             "system_properties sysp",
                             (server, request) ->
@@ -110,6 +110,24 @@ final class Commands {
     /** Returns the role of the sender of {@code request}. */
     static CallerAccess roleOf(AskedServer server, HttpRequest request) {
         return AdminCaller.asClient(server.config(), server, request).role();
+    }
+
+    /** Reads the metrics that the sender of {@code request} may see. */
+    static CompletableFuture<Readings> readings(AskedServer server, HttpRequest request) {
+        AdminCaller caller = AdminCaller.asClient(server.config(), server, request);
+        return server.measured()
+                .readings()
+                .thenApply(readings ->
+                        readings.forCaller(caller.visibleNames(server.measured().rootAcl())));
+    }
+
+    /** A caller that may list no connections still gets the totals. */
+    private static CompletableFuture<Map<String, Object>> statistics(AskedServer server, HttpRequest request) {
+        AdminCaller caller = AdminCaller.asClient(server.config(), server, request);
+        return Command.ask(
+                        server,
+                        now -> caller.whyNotListConnections(now.inspection().tree()) == null)
+                .thenCompose(mayList -> ServerReports.statistics(server, mayList ? caller.role() : null));
     }
 
     private static CompletableFuture<Map<String, Object>> done(Map<String, Object> fields) {
@@ -156,17 +174,26 @@ final class Commands {
                 ClientReports.connections(all, showsIds ? ConnectionDetail.FULL : ConnectionDetail.WITHOUT_SESSION_ID);
     }
 
-    private static Map<String, Object> observers(AskedServer.Now now) {
+    private static Map<String, Object> observers(AskedServer.Now now, HttpRequest request) {
+        boolean showsAddresses = AdminCaller.asClient(now.config(), now, request)
+                .visibleNames(now.inspection().tree())
+                .ofClients();
         List<ObserverLine> observers = now.observers();
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("synced_observers", observers.size());
-        fields.put("observers", observers.stream().map(Commands::fields).toList());
+        fields.put(
+                "observers",
+                observers.stream()
+                        .map(observer -> fields(observer, showsAddresses))
+                        .toList());
         return fields;
     }
 
-    private static Map<String, Object> fields(ObserverLine observer) {
+    private static Map<String, Object> fields(ObserverLine observer, boolean showsAddress) {
         Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("remote_socket_address", "/" + observer.address());
+        if (showsAddress) {
+            fields.put("remote_socket_address", "/" + observer.address());
+        }
         fields.put("sid", observer.sid().value());
         fields.put("established", observer.establishedMillis());
         fields.put("queued_packets_size", observer.waitingBytes());

@@ -15,6 +15,7 @@ import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.internal.Internal;
 import io.matriarch.server.internal.inspection.CallerAccess;
 import io.matriarch.server.internal.inspection.ConnectionStatus;
+import io.matriarch.server.internal.inspection.VisibleEntries;
 import io.matriarch.server.internal.words.FourLetterWordHandler;
 import io.matriarch.server.internal.words.FourLetterWords;
 import io.matriarch.server.internal.words.WordCaller;
@@ -630,8 +631,16 @@ public final class ClientPort {
 
             @Override
             public List<String> clientWarnings() {
-                CallerAccess role = access();
-                return certificates.warnings(Instant.now(), role::mayNameCertificate);
+                return isStranger()
+                        ? certificates.warningsWithoutNames(Instant.now())
+                        : certificates.warnings(Instant.now(), access()::mayNameCertificate);
+            }
+
+            /** Whether the caller may learn of no other client. With isolation, its role decides instead. */
+            private boolean isStranger() {
+                return link != null
+                        && !CallerAccess.isolates(config)
+                        && !answers.visibleNames(this).ofClients();
             }
 
             @Override
@@ -646,7 +655,8 @@ public final class ClientPort {
 
             @Override
             public List<ConnectionStatus> connections() {
-                return access().entries(answers.inspection()).connections(clientConnections(link));
+                VisibleEntries visible = isStranger() ? VisibleEntries.NONE : access().entries(answers.inspection());
+                return visible.connections(clientConnections(link));
             }
 
             @Override

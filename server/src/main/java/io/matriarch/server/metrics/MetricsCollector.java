@@ -3,12 +3,13 @@ package io.matriarch.server.metrics;
 import io.matriarch.core.peer.PeerInspection;
 import io.matriarch.server.config.MetricsSettings;
 import io.matriarch.server.http.BlockingWork;
-import io.matriarch.server.http.HttpAnswer;
 import io.matriarch.server.internal.BuildInfo;
 import io.matriarch.server.internal.Internal;
+import io.matriarch.wire.Acl;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -29,6 +30,8 @@ public final class MetricsCollector implements MeasuredServer {
 
     /** The collection in progress. Concurrent callers share it, so many scrapes cost no more than one. */
     private @Nullable CompletableFuture<Readings> latest;
+
+    private volatile @Nullable List<Acl> rootAcl;
 
     /**
      * Creates the collector. Both suppliers are called on the event loop.
@@ -51,17 +54,6 @@ public final class MetricsCollector implements MeasuredServer {
     /** The part of a scrape that is read on the event loop. */
     private record CoreSample(Map<String, Object> infoFields, List<Family> families) {
         static final CoreSample UNAVAILABLE = new CoreSample(Map.of("version", ProcessInfo.version()), List.of());
-    }
-
-    /** Responds to a Prometheus scrape. {@code server} is null during startup. */
-    public static CompletableFuture<HttpAnswer> scrape(@Nullable MeasuredServer server, boolean mayMonitor) {
-        return server == null
-                ? CompletableFuture.completedFuture(HttpAnswer.text(503, "this server is starting\n"))
-                : server.readings()
-                        .thenApply(readings -> HttpAnswer.of(
-                                200,
-                                PrometheusText.CONTENT_TYPE,
-                                readings.forCaller(mayMonitor).prometheusPage()));
     }
 
     /** Returns the metrics of a snapshot and of the registry, without the JVM's. Some gauges are slow, so do not call it on the event loop. */
@@ -88,9 +80,18 @@ public final class MetricsCollector implements MeasuredServer {
         return current.copy();
     }
 
+    @Override
+    public @Nullable List<Acl> rootAcl() {
+        return rootAcl;
+    }
+
     private CoreSample sampleCore() {
+        PeerInspection core = inspection.get();
+        rootAcl = core == null
+                ? null
+                : Objects.requireNonNull(core.tree().find("/")).acl();
         StatusSnapshot snapshot = status.get();
-        return new CoreSample(CoreMetrics.infoFields(snapshot), CoreMetrics.families(snapshot, inspection.get()));
+        return new CoreSample(CoreMetrics.infoFields(snapshot), CoreMetrics.families(snapshot, core));
     }
 
     private Readings complete(CoreSample core) {

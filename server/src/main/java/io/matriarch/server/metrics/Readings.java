@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A snapshot of all metrics of a server, which can be formatted for Prometheus, {@code mntr} or the admin port. */
 public final class Readings {
-    /** Starts the name of every metric whose label is a client's subject. */
+    /** Starts the name of every metric whose label is a client's subject. The most urgent sample comes first. */
     @Internal
     public static final String CLIENT_CERTIFICATE = "matriarch_client_certificate_";
 
@@ -36,19 +36,28 @@ public final class Readings {
         this.isLabelled = isLabelled;
     }
 
-    /** Returns these readings for a caller. Only one that may monitor gets the metrics whose labels name znodes or clients. */
+    /** Returns these readings without the labels that the caller may not see. */
     @Internal
-    public Readings forCaller(boolean mayMonitor) {
-        return mayMonitor
-                ? this
-                : new Readings(
-                        infoFields,
-                        families.stream()
-                                .filter(family -> !family.name().endsWith(PER_NAMESPACE)
-                                        && !family.name().startsWith(CLIENT_CERTIFICATE))
-                                .toList(),
-                        ofJvm,
-                        isLabelled);
+    public Readings forCaller(VisibleNames visible) {
+        if (visible.ofClients() && visible.ofZnodes()) {
+            return this;
+        }
+        List<Family> shown = families.stream()
+                .filter(family -> visible.ofZnodes() || !family.name().endsWith(PER_NAMESPACE))
+                .map(family -> visible.ofClients() || !family.name().startsWith(CLIENT_CERTIFICATE)
+                        ? family
+                        : mostUrgent(family))
+                .toList();
+        return new Readings(infoFields, shown, ofJvm, isLabelled);
+    }
+
+    /** Keeps the first sample without its subject, so that the alert still fires. */
+    private static Family mostUrgent(Family family) {
+        List<Family.Sample> first = family.samples().stream()
+                .limit(1)
+                .map(sample -> new Family.Sample(Map.of(), sample.value()))
+                .toList();
+        return new Family(family.name(), family.type(), family.help(), first);
     }
 
     /** Returns the value of a counter or gauge without labels, or null if it is missing. */

@@ -91,6 +91,15 @@ public final class ClientCertificates {
         return warnings;
     }
 
+    /** Like {@link #warnings}, for a caller that may learn no subject. */
+    public List<String> warningsWithoutNames(Instant now) {
+        return bySubject(now, each -> each.isExpiring(now)).isEmpty()
+                ? List.of()
+                : List.of(
+                        "a connected client needs a renewed certificate; an administrator sees its subject in the metric "
+                                + Readings.CLIENT_CERTIFICATE + "expiring");
+    }
+
     /** Registers the metrics. */
     public void measureIn(Metrics metrics) {
         gauge(

@@ -6,6 +6,7 @@ import io.matriarch.harness.tls.TestIdentity;
 import io.matriarch.server.metrics.Metrics;
 import io.matriarch.server.metrics.MetricsCollector;
 import io.matriarch.server.metrics.Readings;
+import io.matriarch.server.metrics.VisibleNames;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -49,7 +50,13 @@ class ClientCertificatesTest {
                 .asString()
                 .contains("CN=shop", old.expiry().toString());
         assertThat(readings().prometheusPage()).contains("expiring{subject=\"CN=shop\"} 1");
-        assertThat(readings().forCaller(false).prometheusPage()).doesNotContain("CN=shop");
+        assertThat(readings().forCaller(VisibleNames.allIf(false)).prometheusPage())
+                .contains("\nmatriarch_client_certificate_expiring 1")
+                .doesNotContain("CN=shop");
+        assertThat(certificates.warningsWithoutNames(now))
+                .singleElement()
+                .asString()
+                .doesNotContain("CN=shop");
         assertThat(readings().mntr()).doesNotContain("CN=shop");
         certificates.disconnected(old);
         assertThat(warnings()).isEmpty();

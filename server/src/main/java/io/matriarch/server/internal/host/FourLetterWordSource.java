@@ -17,6 +17,7 @@ import io.matriarch.server.metrics.ServerMetrics;
 import io.matriarch.server.metrics.ServerWarnings;
 import io.matriarch.server.metrics.Sizes;
 import io.matriarch.server.metrics.StatusSnapshot;
+import io.matriarch.server.metrics.VisibleNames;
 import io.matriarch.wire.ServerId;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -129,6 +130,17 @@ final class FourLetterWordSource implements ClientPort.Answers {
                 .test(path);
         return peerCommand.of(
                 core.status(), inspection, clients, mayName, access.mayAdminister(), caller.clientWarnings());
+    }
+
+    @Override
+    public VisibleNames visibleNames(WordCaller caller) {
+        PeerInspection inspection = core.inspection();
+        if (CallerAccess.isolates(config)) {
+            return VisibleNames.allIf(caller.access().mayMonitor());
+        }
+        return inspection != null && caller.remoteAddress() instanceof InetSocketAddress remote
+                ? AdminPort.visibleNames(config, inspection.tree(), remote.getAddress(), caller.identities())
+                : VisibleNames.allIf(false);
     }
 
     @Override

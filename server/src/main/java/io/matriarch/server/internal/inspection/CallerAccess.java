@@ -133,7 +133,7 @@ public final class CallerAccess {
         if (mayAdminister()) {
             return VisibleEntries.ALL;
         } else if (core == null || isRevoked()) {
-            return new VisibleEntries(session -> false, path -> false);
+            return VisibleEntries.NONE;
         }
         boolean isAdmitted = isAdmitted();
         return new VisibleEntries(

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record VisibleEntries(LongPredicate sessions, Predicate<String> paths) {
     public static final VisibleEntries ALL = new VisibleEntries(session -> true, path -> true);
+    public static final VisibleEntries NONE = new VisibleEntries(session -> false, path -> false);
 
     /** Whether this is {@link #ALL}. The generated equals is linked on first use, which would stall the event loop. */
     @SuppressWarnings("ReferenceEquality")

@@ -5,6 +5,7 @@ import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.http.BlockingWork;
 import io.matriarch.server.internal.inspection.CallerAccess;
 import io.matriarch.server.metrics.StatusSnapshot;
+import io.matriarch.server.metrics.VisibleNames;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.ServerId;
 import io.netty.channel.EventLoop;
@@ -103,17 +104,17 @@ final class FourLetterWordHandler {
             }
             return;
         }
-        report(word, caller, access);
+        report(word, caller);
     }
 
     /** Handles the words that start from the server's status. */
-    private void report(String word, WordCaller caller, CallerAccess access) {
+    private void report(String word, WordCaller caller) {
         StatusSnapshot status = source.statusSnapshot();
         if (word.equals(FourLetterWords.MONITOR) && status.isAvailable()) {
+            VisibleNames visible = source.visibleNames(caller);
             source.measured()
                     .readings()
-                    .thenApply(
-                            readings -> readings.forCaller(access.mayMonitor()).mntr())
+                    .thenApply(readings -> readings.forCaller(visible).mntr())
                     .thenAcceptAsync(caller::respond, loop);
             return;
         }

@@ -5,6 +5,7 @@ import io.matriarch.server.internal.Internal;
 import io.matriarch.server.internal.inspection.GuardedServer;
 import io.matriarch.server.metrics.MeasuredServer;
 import io.matriarch.server.metrics.StatusSnapshot;
+import io.matriarch.server.metrics.VisibleNames;
 import io.matriarch.wire.ServerId;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +39,12 @@ public interface WordSource extends GuardedServer {
     /** Like {@link #standing(int)}, with the paths of znodes that {@code caller} may learn. */
     default String standing(int clients, WordCaller caller) {
         return standing(clients);
+    }
+
+    /** Returns the names that monitoring data may show to {@code caller}. */
+    @Internal
+    default VisibleNames visibleNames(WordCaller caller) {
+        return VisibleNames.allIf(caller.access().mayMonitor());
     }
 
     /** Transfers leadership to {@code server} and returns the result. The future completes on the event loop. */
