@@ -389,15 +389,15 @@ tests:
   - name: a backup falls behind and catches up, while its namesake in another cluster is current
     interval: 1m
     input_series:
-      - series: 'matriarch_backup_current_timestamp_seconds{host="zk-backup-0",directory="/b",cluster="x"}'
+      - series: 'matriarch_backup_current_timestamp_seconds{backup="5f3a09c1",cluster="x"}'
         values: 0+60x9 540x19 1800+60x10
-      - {series: 'matriarch_backup_max_age_seconds{host="zk-backup-0",directory="/b",cluster="x"}', values: 300x40}
-      - {series: 'matriarch_backup_current_timestamp_seconds{host="zk-backup-0",directory="/b",cluster="y"}', values: 0+60x40}
-      - {series: 'matriarch_backup_max_age_seconds{host="zk-backup-0",directory="/b",cluster="y"}', values: 300x40}
+      - {series: 'matriarch_backup_max_age_seconds{backup="5f3a09c1",cluster="x"}', values: 300x40}
+      - {series: 'matriarch_backup_current_timestamp_seconds{backup="5f3a09c1",cluster="y"}', values: 0+60x40}
+      - {series: 'matriarch_backup_max_age_seconds{backup="5f3a09c1",cluster="y"}', values: 300x40}
     promql_expr_test:
       - {expr: *firing, eval_time: 9m, exp_samples: []}
       - expr: *firing
         eval_time: 25m
         exp_samples:
-          - {labels: '{alertname="ZooKeeperBackupStale",severity="critical",host="zk-backup-0",directory="/b",cluster="x"}', value: 1}
+          - {labels: '{alertname="ZooKeeperBackupStale",severity="critical",backup="5f3a09c1",cluster="x"}', value: 1}
       - {expr: *firing, eval_time: 31m, exp_samples: []}

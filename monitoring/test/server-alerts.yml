@@ -173,6 +173,17 @@ tests:
           - {labels: '{alertname="ZooKeeperClientCertificateExpiring",severity="warning",job="zk",subject="CN=billing"}', value: 1}
       - {expr: *firing, eval_time: 70m, exp_samples: []}
 
+  - name: a scraper that may not see subjects learns of an expiring client certificate
+    interval: 1m
+    input_series:
+      - {series: 'matriarch_client_certificate_expiring{job="zk",instance="a"}', values: 1x30}
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: ZooKeeperClientCertificateExpiring
+        exp_alerts:
+          - exp_labels: {severity: warning, job: zk}
+            exp_annotations: {summary: "The certificate of a client expires soon or has expired; install a renewed one, and restart it"}
+
   - name: unusable TLS files
     interval: 1m
     input_series:

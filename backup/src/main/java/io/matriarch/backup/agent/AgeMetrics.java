@@ -13,6 +13,7 @@ import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,24 +31,29 @@ final class AgeMetrics implements AutoCloseable {
 
     /** {@code file} is null to write no file. */
     AgeMetrics(Path directory, long maxAgeMillis, @Nullable Path file, long startMillis) {
-        String path = directory.toAbsolutePath().normalize().toString();
-        this.labels = "{host=" + quoted(hostName()) + ",directory=" + quoted(path) + "}";
+        this.labels = "{backup=\"" + idOf(directory) + "\"}";
         this.maxAgeMillis = maxAgeMillis;
         this.file = file;
         this.startMillis = startMillis;
     }
 
-    /** Identifies the backup across restarts. Prometheus's instance label does not, because a pod's address changes. */
+    /**
+     * Identifies the backup across restarts. Prometheus's instance label does not, because a pod's address changes. It is a hash, because
+     * scrapers send no credentials.
+     */
+    private static String idOf(Path directory) {
+        String location = hostName() + ":" + directory.toAbsolutePath().normalize();
+        return UUID.nameUUIDFromBytes(location.getBytes(StandardCharsets.UTF_8))
+                .toString()
+                .substring(0, 8);
+    }
+
     private static String hostName() {
         try {
             return InetAddress.getLocalHost().getHostName();
         } catch (UnknownHostException e) {
             return System.getenv().getOrDefault("HOSTNAME", "");
         }
-    }
-
-    private static String quoted(String value) {
-        return '"' + value.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + '"';
     }
 
     /** Starts serving {@code /metrics} and {@code /readyz}, and returns the port. */
