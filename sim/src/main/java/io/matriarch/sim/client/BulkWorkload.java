@@ -74,7 +74,9 @@ public final class BulkWorkload {
                     : new Request.GetData(path, false);
         }
         String limited = LimitRules.LIMITED + "/" + random.below(QUOTA_KEYS);
-        return switch (random.weighted(10, 3, 1, 3, 1)) {
+        // Writes that are in flight while the quota is set are not checked against it.
+        int choice = hasParents ? random.weighted(10, 3, 1, 3, 1) : random.weighted(10, 3, 1);
+        return switch (choice) {
             case 0 -> create(pathOf((client * 11 + written) % KEYS), value());
             case 1 -> new Request.SetData(path, value(), -1);
             case 2 -> new Request.Delete(path, -1);

@@ -95,7 +95,8 @@ class QuotaMatrix {
                 client -> client.setData("/app/c", bytes(7), 9),
                 client -> client.setData("/app/c", bytes(1), 9),
                 delete("/app/c"),
-                client -> client.multi(List.of(creation("/app/m1"), creation("/app/m2"))),
+                // Deviation: without the delete, ZooKeeper would exceed the limit, and Matriarch rejects the multi.
+                client -> client.multi(List.of(creation("/app/m1"), creation("/app/m2"), Op.delete("/app/m1", -1))),
                 client -> client.multi(List.of(creation("/else"), creation("/app/m3"))),
                 limit("count=-1,bytes=-1=;byteHardLimit=20;countHardLimit=-1"),
                 create("/app/d", 0),

@@ -6,6 +6,7 @@ import io.matriarch.core.tree.HeapEstimate;
 import io.matriarch.core.tree.NodeDigest;
 import io.matriarch.core.tree.Znode;
 import io.matriarch.wire.Acl;
+import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Zxid;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -45,12 +46,14 @@ final class PendingTree {
     private long digest;
     private long digestBefore;
     private final TreeGrowth growth = new TreeGrowth();
+    private final PendingUsage usage;
 
     /** Creates an empty overlay. {@link #digest} is maintained only if {@code isDigesting} is true. */
     PendingTree(DataTree tree, boolean isDigesting) {
         this.tree = tree;
         this.digests = isDigesting ? new NodeDigest() : null;
         this.digest = tree.digest();
+        this.usage = new PendingUsage(tree.quotas());
     }
 
     /** The digest that the tree will have (DISK-9). */
@@ -144,6 +147,7 @@ final class PendingTree {
     void delete(PendingNode node, long zxid) {
         replace(node.deleted(zxid));
         growth.deleted(node.heapBytes());
+        usage.deleted(node.path, node.dataLength());
         digest -= digests == null ? 0 : digests.of(node.record());
     }
 
@@ -181,6 +185,10 @@ final class PendingTree {
         return growth;
     }
 
+    PendingUsage usage() {
+        return usage;
+    }
+
     /** The number of znode changes since {@link #begin}. */
     int currentChanges() {
         return current.size();
@@ -197,14 +205,16 @@ final class PendingTree {
     }
 
     void begin() {
-        // Children must not be subtracted twice if the tree is ahead of the calls to applied.
+        // Children and usage must not be counted twice if the tree is ahead of the calls to applied.
         closing.applied(tree.lastApplied().value());
+        usage.applied(tree.lastApplied().value());
         current.clear();
         growth.reset();
         digestBefore = digest;
     }
 
-    void keep() {
+    void keep(long zxid) {
+        usage.keep(zxid);
         changedByParent = null;
         for (PendingNode node : current) {
             node.before = null;
@@ -229,6 +239,7 @@ final class PendingTree {
         }
         current.clear();
         digest = digestBefore;
+        usage.undo();
         growth.reset();
     }
 
@@ -247,6 +258,7 @@ final class PendingTree {
             }
         }
         closing.applied(zxid.value());
+        usage.applied(zxid.value());
     }
 
     /** Returns the owners of the ephemeral znodes in the overlay, in ascending order. */
@@ -275,6 +287,8 @@ final class PendingTree {
             } else {
                 digest -= digests == null ? 0 : tree.digestOf(node, path);
                 growth.deleted(HeapEstimate.ofZnode(path, node));
+                Bytes data = node.data();
+                usage.deleted(path, data == null ? 0 : data.length());
                 both.accept(path);
             }
         }

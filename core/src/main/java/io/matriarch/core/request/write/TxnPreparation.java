@@ -99,7 +99,7 @@ public final class TxnPreparation {
         this.limit = limit;
         this.hasKeeper = config.hasKeeper();
         this.pending = new PendingTree(tree, isDigesting);
-        this.quotas = new QuotaChecks(tree, config.enforcesQuotas());
+        this.quotas = new QuotaChecks(tree, pending.usage(), config.enforcesQuotas());
         this.znodes = new ZnodeChanges(pending, this::isAlive, config, quotas, limit);
         this.admission = new WriteAdmission(tree, new MemoryLimits(MemoryBudget.UNLIMITED, () -> 0), effect -> {});
     }
@@ -124,7 +124,7 @@ public final class TxnPreparation {
         }
         admission.prepared(
                 zxid.value(), request.sessionId(), pending.growth(), body.sizeBytes(), pending.currentChanges());
-        pending.keep();
+        pending.keep(zxid.value());
         return new Txn(header(request, zxid, wallMillis, typeOf(request.opcode(), body)), body, digestAfter(body));
     }
 
@@ -277,6 +277,7 @@ public final class TxnPreparation {
         KeeperChanges keeper = hasKeeper ? keeperChanges(call) : null;
         for (int i = 0; i < multi.ops().size() && !limit.isExceededBy(size); i++) {
             Request op = multi.ops().get(i);
+            quotas.beginPart(i);
             TxnBody body;
             if (hasFailed) {
                 body = failed(ErrorCode.RUNTIME_INCONSISTENCY);
@@ -292,21 +293,25 @@ public final class TxnPreparation {
             firstGrowing = firstGrowing < 0 && pending.growth().bytes() > 0 ? i : firstGrowing;
         }
         // Only the net effect counts, so that a multi can replace znodes in a full tree.
-        int refused = hasFailed ? ErrorCode.OK : admission.checkGrowth(pending.growth(), call);
-        if (refused != ErrorCode.OK) {
-            for (int i = firstGrowing; i < parts.size(); i++) {
-                parts.set(
-                        i,
-                        new SubTxn(
-                                OpCode.ERROR, failed(i == firstGrowing ? refused : ErrorCode.RUNTIME_INCONSISTENCY)));
-            }
+        int overQuota = quotas.endMulti(hasFailed);
+        int refused = hasFailed || overQuota >= 0 ? ErrorCode.OK : admission.checkGrowth(pending.growth(), call);
+        if (overQuota >= 0) {
+            failFrom(parts, overQuota, ErrorCode.QUOTA_EXCEEDED);
+        } else if (refused != ErrorCode.OK) {
+            failFrom(parts, firstGrowing, refused);
         }
-        if (keeper != null && !hasFailed && refused == ErrorCode.OK) {
+        if (keeper != null && !hasFailed && overQuota < 0 && refused == ErrorCode.OK) {
             return new MultiTxn(keeper.expand(parts));
         } else if (keeper != null) {
             keeper.abandon();
         }
         return new MultiTxn(parts);
+    }
+
+    private static void failFrom(List<SubTxn> parts, int first, int err) {
+        for (int i = first; i < parts.size(); i++) {
+            parts.set(i, new SubTxn(OpCode.ERROR, failed(i == first ? err : ErrorCode.RUNTIME_INCONSISTENCY)));
+        }
     }
 
     // --- sessions ------------------------------------------------------------------------------------------------

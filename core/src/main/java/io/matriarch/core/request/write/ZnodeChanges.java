@@ -255,6 +255,7 @@ final class ZnodeChanges {
             pending.put(parentAfter);
         }
         pending.growth().deleted(node.heapBytes());
+        pending.usage().deleted(node.path, node.dataLength());
         pending.put(node.deleted(zxid));
     }
 

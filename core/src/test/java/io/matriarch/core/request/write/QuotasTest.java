@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.request.Server;
 import io.matriarch.core.request.TestClient;
+import io.matriarch.core.request.WriteRequest;
 import io.matriarch.core.request.ZnodeConfig;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.FrozenTree;
@@ -11,12 +12,17 @@ import io.matriarch.core.tree.Quotas;
 import io.matriarch.core.tree.Znode;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
+import io.matriarch.wire.Zxid;
 import io.matriarch.wire.client.ErrorCode;
 import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.client.Request;
 import io.matriarch.wire.client.Response;
 import io.matriarch.wire.disk.SnapshotPiece;
+import io.matriarch.wire.txn.ErrorTxn;
+import io.matriarch.wire.txn.Txn;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -272,12 +278,83 @@ class QuotasTest {
     }
 
     @Test
-    void eachPartOfAMultiIsCheckedAgainstTheUsageBeforeTheMulti() {
+    void aMultiFailsIfItsResultExceedsAHardLimit() {
         client.err(create("/app", ""));
         setQuota(client, "/app", "count=-1,bytes=-1=;byteHardLimit=-1;countHardLimit=2");
-        Request both = new Request.Multi(List.of(create("/app/a", ""), create("/app/b", "")));
-        assertThat(client.err(both)).as("Compat: as by Apache").isZero();
-        assertThat(stats("/app")).isEqualTo("count=3,bytes=0");
+        Response.MultiResults results = (Response.MultiResults)
+                client.answer(new Request.Multi(List.of(create("/app/a", ""), create("/app/b", ""), create("/z", ""))))
+                        .body();
+        assertThat(results.results())
+                .extracting(result -> result.err())
+                .containsExactly(0, ErrorCode.QUOTA_EXCEEDED, ErrorCode.RUNTIME_INCONSISTENCY);
+        assertThat(stats("/app")).isEqualTo("count=1,bytes=0");
+
+        client.err(new Request.Multi(
+                List.of(create("/app/a", ""), create("/app/b", ""), new Request.Delete("/app/a", -1))));
+        assertThat(server.tree.find("/app").childNames()).containsExactly("b");
+    }
+
+    /** Two leaders get the same writes. One applies each at once, and the other has many in flight. */
+    @Test
+    void hardLimitsHold_andWritesInFlightCountLikeAppliedOnes() {
+        int rejections = 0;
+        for (long seed = 0; seed < 30; seed++) {
+            Random random = new Random(seed);
+            Server prompt = withHardLimits();
+            Server busy = withHardLimits();
+            Deque<Txn> inFlight = new ArrayDeque<>();
+            Zxid zxid = prompt.tree.lastApplied();
+            long session = 1;
+            for (int i = 0; i < 300; i++) {
+                zxid = zxid.next();
+                Request request =
+                        switch (i % 30) {
+                            case 0 -> new Request.CreateSession(4000);
+                            case 29 -> new Request.CloseSession();
+                            default -> limitedWrite(random, true);
+                        };
+                WriteRequest write = new WriteRequest(session, i, request.opcode(), request.encode(), List.of());
+                session += request instanceof Request.CloseSession ? 1 : 0;
+                Txn txn = prompt.preparation.prepare(write, zxid, 0);
+                prompt.apply(txn);
+                inFlight.add(busy.preparation.prepare(write, zxid, 0));
+                String as = "seed " + seed + " step " + i;
+                if (!(request instanceof Request.CloseSession)) { // the order of its paths is not defined
+                    assertThat(inFlight.getLast().body()).as(as).isEqualTo(txn.body());
+                }
+                for (String root : List.of("/a", "/b")) {
+                    assertThat(count(prompt.tree, root)).as(as).isLessThanOrEqualTo(4);
+                    assertThat(bytes(prompt.tree, root)).as(as).isLessThanOrEqualTo(9);
+                }
+                rejections += txn.body().equals(new ErrorTxn(ErrorCode.QUOTA_EXCEEDED)) ? 1 : 0;
+                for (int n = random.nextInt(8) == 0 ? random.nextInt(inFlight.size() + 1) : 0; n > 0; n--) {
+                    busy.apply(inFlight.remove());
+                }
+            }
+        }
+        assertThat(rejections).isPositive();
+    }
+
+    private Server withHardLimits() {
+        Server made = serving(true);
+        TestClient owner = made.connected();
+        for (String root : List.of("/a", "/b")) {
+            owner.err(create(root, ""));
+            setQuota(owner, root, "count=-1,bytes=-1=;byteHardLimit=9;countHardLimit=4");
+        }
+        return made;
+    }
+
+    private static Request limitedWrite(Random random, boolean mayBeMulti) {
+        String path = (random.nextBoolean() ? "/a/" : "/b/") + random.nextInt(6);
+        Bytes data = Bytes.utf8("x".repeat(random.nextInt(6)));
+        return switch (random.nextInt(mayBeMulti ? 6 : 4)) {
+            case 0 -> new Request.Delete(path, -1);
+            case 1 -> new Request.SetData(path, data, random.nextInt(4) == 0 ? 99 : -1);
+            case 2, 3 ->
+                new Request.Create(OpCode.CREATE, path, data, Acl.OPEN, random.nextInt(2), Request.Create.NO_TTL);
+            default -> new Request.Multi(List.of(limitedWrite(random, false), limitedWrite(random, false)));
+        };
     }
 
     @Test
