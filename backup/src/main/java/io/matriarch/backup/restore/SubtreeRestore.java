@@ -91,6 +91,7 @@ final class SubtreeRestore {
                     true,
                     settings.isConfirmed() ? copy : znode -> {});
             plan = new SubtreePlanner(live.tree(), policy, acls, output.progress()).plan(source.root(), source.at());
+            requireCounters(plan);
             print(plan, source, quotas);
             Path file = copy.commit();
             if (file != null) {
@@ -102,6 +103,17 @@ final class SubtreeRestore {
             execute(plan, new PlanExecutor(live.tree(), plan, acls, output.progress()));
         } else {
             output.list("Cannot be restored", plan.problems);
+        }
+    }
+
+    /** Skipping a counter would repeat its numbers, and advancing it can fill the servers' disks, so the operator must choose. */
+    private void requireCounters(SubtreePlan plan) throws RestoreException {
+        if (subtree.counters() == PlanPolicy.Counters.AUTO && !plan.skippedCounters.isEmpty()) {
+            output.list("Sequence counters that are more than a million behind", plan.skippedCounters);
+            throw new RestoreException(
+                    "Nothing was changed, because sequential creates would reuse numbers. Add --counters all to advance these"
+                            + " counters: each step adds about 200 bytes to the servers' logs. If numbers may repeat, add"
+                            + " --counters none.");
         }
     }
 

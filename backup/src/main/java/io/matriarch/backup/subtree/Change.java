@@ -67,6 +67,11 @@ public record Change(
         return kind == Kind.CREATE && czxid != 0;
     }
 
+    /** Whether this adds a numbered znode, which may be an item of a queue. */
+    boolean addsItem() {
+        return (kind == Kind.CREATE || kind == Kind.APPEND) && ZnodePaths.sequenceOf(path) >= 0;
+    }
+
     List<ACL> acl() {
         return interimAcl != null ? interimAcl : znode().acl();
     }

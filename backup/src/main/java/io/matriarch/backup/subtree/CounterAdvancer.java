@@ -23,7 +23,7 @@ import org.apache.zookeeper.data.Stat;
  * Advances sequence counters. A counter is the number of children ever created, and no request sets it. Each step therefore creates and
  * deletes a child within one transaction, so that no client can read that child. This works on ZooKeeper too.
  *
- * <p>No number is issued twice after a counter has been advanced. The counters that are skipped are listed in docs/reference/history.md.
+ * <p>No number is issued twice after a counter has been advanced. The rules are in docs/reference/history.md.
  */
 public final class CounterAdvancer {
     /** The permissions that the caller needs on the parent. */

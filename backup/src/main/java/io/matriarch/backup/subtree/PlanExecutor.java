@@ -27,13 +27,16 @@ import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the writes of a plan. Every write but an append is conditional, so it is safe to repeat after a lost reply, and it fails if another
- * client has changed the znode since the plan was made. A write that fails is reported, and the others continue.
+ * Sends the writes of a plan. Every write but an append is conditional, so it fails if another client has changed the znode since the plan
+ * was made. A write is repeated after a lost reply, unless it may have {@linkplain AddedItems added an item}. A write that fails is
+ * reported, and the others continue.
  */
 public final class PlanExecutor {
     private static final int MAX_BATCH = 500;
     private static final int MAX_BATCH_BYTES = 128 << 10;
     private static final String CONCURRENT = "another client changed it meanwhile, and that change was kept";
+    private static final String UNKNOWN =
+            "the reply was lost, so it may have been added, and a consumer may have taken it; it was not sent again";
 
     private final LiveTree live;
     private final SubtreePlan plan;
@@ -194,7 +197,9 @@ public final class PlanExecutor {
 
     private void send(List<Change> batch) throws IOException, InterruptedException {
         boolean isReplyLost = false;
+        List<Change> remaining = batch;
         if (batch.size() > 1) {
+            AddedItems items = new AddedItems(live, batch);
             List<Op> ops = new ArrayList<>();
             for (Change change : batch) {
                 mark.before(change);
@@ -212,16 +217,34 @@ public final class PlanExecutor {
             } catch (KeeperException e) {
                 isReplyLost = LiveTree.isLost(e.code());
             }
-        }
-        if (isReplyLost) {
-            live.session().synced();
+            if (isReplyLost) {
+                live.session().synced();
+                remaining = safeToRepeat(batch, items);
+            }
         }
         // Single requests isolate the write that fails, and fit under a smaller jute.maxbuffer.
-        for (Change change : batch) {
+        for (Change change : remaining) {
             if (hasParent(change)) {
                 sendAlone(change, isReplyLost);
             }
         }
+    }
+
+    /** Returns the changes of a request whose reply was lost, without the items that it may have added. Reports an unknown outcome. */
+    private List<Change> safeToRepeat(List<Change> request, AddedItems items) throws IOException, InterruptedException {
+        if (!items.mayBeAdded()) {
+            return request;
+        }
+        List<Change> added = request.stream().filter(Change::addsItem).toList();
+        // The request is atomic, so one item shows that all were added.
+        boolean isAdded = false;
+        for (Change item : added) {
+            isAdded = isAdded || isDone(item, true);
+        }
+        if (!isAdded) {
+            added.forEach(item -> fail(item, Code.CONNECTIONLOSS, UNKNOWN));
+        }
+        return request.stream().filter(change -> !change.addsItem()).toList();
     }
 
     /** Compat: a multi cannot set ACLs, so the requests are pipelined. */
@@ -254,16 +277,16 @@ public final class PlanExecutor {
     private void sendAlone(Change change, boolean mayBeDone) throws IOException, InterruptedException {
         boolean hasData = change.kind() == Kind.CREATE && change.dataBytes() > 0;
         for (int attempt = 1; attempt <= LiveTree.MAX_ATTEMPTS; attempt++) {
-            ZooKeeper client =
-                    attempt == 1 ? live.session().client() : live.session().synced();
+            // A server closes the connection if a request is too large.
+            boolean isTooLarge =
+                    attempt > 2 || change.createBytes() > live.session().maxRequestBytes();
+            List<ACL> marked = !hasData || !isTooLarge
+                    ? null
+                    : change.interimAcl() != null ? change.interimAcl() : acls.interim(change.acl());
+            AddedItems items = new AddedItems(live, marked == null ? List.of(change) : List.of());
+            ZooKeeper client = live.session().client();
             mark.before(change);
             try {
-                // A server closes the connection if a request is too large.
-                boolean isTooLarge =
-                        attempt > 2 || change.createBytes() > live.session().maxRequestBytes();
-                List<ACL> marked = !hasData || !isTooLarge
-                        ? null
-                        : change.interimAcl() != null ? change.interimAcl() : acls.interim(change.acl());
                 if (marked != null) {
                     createInSteps(client, change, marked, mayBeDone || attempt > 1);
                 } else {
@@ -276,8 +299,11 @@ public final class PlanExecutor {
                     return;
                 }
             }
+            live.session().synced();
+            if (safeToRepeat(List.of(change), items).isEmpty()) {
+                return;
+            }
         }
-        live.session().synced();
         String size = live.session().bufferLimit().explainLostWrite(change.createBytes());
         fail(
                 change,

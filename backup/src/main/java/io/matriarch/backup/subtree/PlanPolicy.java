@@ -35,7 +35,7 @@ public record PlanPolicy(
     /** The sequence counters to advance. Each step costs the servers a create and a delete. */
     public enum Counters {
         ALL,
-        /** Those of znodes with sequential children, and those that take at most {@link #MAX_STEPS}. */
+        /** Those of znodes with sequential children, and those that take at most {@link #MAX_STEPS}. Any other stops a restore. */
         AUTO,
         NONE;
 

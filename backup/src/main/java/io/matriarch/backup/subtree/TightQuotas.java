@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The hard quotas that a plan could reach. Compat: servers check each part of a multi against the usage before the multi, so only single
- * writes respect such a quota.
+ * The hard quotas that a plan could reach. Compat: ZooKeeper checks each part of a multi only against the usage before the multi, so only
+ * single writes respect such a quota.
  */
 final class TightQuotas {
     private static final String QUOTAS = "/zookeeper/quota";

@@ -35,8 +35,7 @@ public final class WriterMark {
 
     /** Marks the current session, if {@code change} adds a numbered znode. Without a mark, a later run may add that znode again. */
     void before(Change change) throws IOException, InterruptedException {
-        boolean adds = change.kind() == Change.Kind.CREATE || change.kind() == Change.Kind.APPEND;
-        if (!adds || ZnodePaths.sequenceOf(change.path()) < 0) {
+        if (!change.addsItem()) {
             return;
         }
         ZooKeeper client = live.session().client();

@@ -59,14 +59,13 @@ public final class WrittenHistory {
     }
 
     public Zxid create(String path, String data) {
-        return append(
-                OpCode.CREATE,
-                new CreateTxn(
-                        path,
-                        Bytes.utf8(data),
-                        Acl.OPEN,
-                        false,
-                        tree.find(path.substring(0, path.lastIndexOf('/'))).createdChildren() + 1));
+        return create(
+                path, data, tree.find(path.substring(0, path.lastIndexOf('/'))).createdChildren() + 1);
+    }
+
+    /** Creates a znode, and sets the sequence counter of its parent. */
+    public Zxid create(String path, String data, int parentCounter) {
+        return append(OpCode.CREATE, new CreateTxn(path, Bytes.utf8(data), Acl.OPEN, false, parentCounter));
     }
 
     public Zxid set(String path, String data) {

@@ -120,7 +120,7 @@ final class RestoreOptions {
             paramLabel = "auto|all|none",
             converter = CountersConverter.class,
             description =
-                    "The sequence counters to advance. auto, the default, skips one that is more than a million behind, unless"
+                    "The sequence counters to advance. auto, the default, refuses if one is more than a million behind, unless"
                             + " its znode has sequential children.")
     private PlanPolicy.Counters counters = PlanPolicy.Counters.AUTO;
 

@@ -170,6 +170,24 @@ class SubtreeRestoreTest {
     }
 
     @Test
+    void counterThatIsFarBehind_changesNothingUntilTheOperatorDecides(@TempDir Path other) throws Exception {
+        WrittenHistory history = new WrittenHistory(other);
+        history.snapshot();
+        history.create("/app", "");
+        history.create("/app/id-0001999999", "", 2_000_000);
+        Zxid point = history.delete("/app/id-0001999999");
+        history.roll();
+        List<Object> args = List.of(
+                "--from", other, "--at", point, "--servers", address(server), "--path", "/app", "--allow-foreign");
+
+        restore(args).failedWith("/app: from 0 to 2000000", "--counters all", "--counters none");
+        restore(args, "--yes").failedWith("/app: from 0 to 2000000", "--counters all", "--counters none");
+        assertThat(client.exists("/app", false)).isNull();
+        restore(args, "--yes", "--counters", "none").succeeded();
+        assertThat(client.exists("/app", false)).isNotNull();
+    }
+
+    @Test
     void chrootAndMissingAncestorsAreRestored_andAnotherTargetNeedsItsParent() throws Exception {
         put(client, "/root", "r");
         put(client, "/root/sibling", "");
@@ -385,7 +403,7 @@ class SubtreeRestoreTest {
             }
             Zxid point = zxids.get(random.nextInt(zxids.size()));
             Path fresh = directory.resolve("fresh" + seed);
-            restore("--from", home, "--before", point.next(), "--data-dir", fresh, "--yes")
+            restore("--from", home, "--before", point.next(), "--data-dir", fresh, "--yes", "--no-wait")
                     .succeeded();
             stop();
             server = Restores.server(fresh);

@@ -18,6 +18,7 @@ import io.matriarch.cli.history.HistoryCommand;
 import io.matriarch.cli.restore.Restores.Outcome;
 import io.matriarch.core.tree.Znode;
 import io.matriarch.harness.proxy.ClientProxy;
+import io.matriarch.harness.proxy.ClientProxy.Cut;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.MatriarchServer;
 import io.matriarch.wire.Zxid;
@@ -28,10 +29,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZKUtil;
@@ -297,6 +303,66 @@ class UndoTest {
         }
         taken.addAll(items());
         assertThat(taken).containsExactlyInAnyOrderElementsOf(offered);
+    }
+
+    /**
+     * Two items return under their own names in one multi, and two under new numbers. One write of each kind, or its reply, is lost. A
+     * consumer takes items before the command has reconnected.
+     */
+    @ParameterizedTest
+    @CsvSource({"REPLY, 0", "REPLY, 3", "REPLY, 9", "REQUEST, 9"})
+    void aLostWriteDeliversEveryItemOnce(Cut cut, int appetite) throws Exception {
+        app.delete(offer("/app", "done"), -1);
+        List<String> offered = new ArrayList<>();
+        for (int i = 1; i < 5; i++) {
+            offered.add(get(app, offer("/app", "old" + i)));
+        }
+        ZKUtil.deleteRecursive(operator, "/app");
+        put(app, "/app", "");
+        for (int i = 0; i < 3; i++) {
+            offered.add(get(app, offer("/app", "new" + i)));
+        }
+        List<String> command = onlyCommand();
+        List<String> taken = new CopyOnWriteArrayList<>();
+        Set<String> cutOnce = ConcurrentHashMap.newKeySet();
+        AtomicBoolean isCut = new AtomicBoolean();
+        Outcome outcome;
+        try (ClientProxy proxy = new ClientProxy(server.clientPort(), request -> {
+            if (isCut.getAndSet(false)) {
+                consume(appetite, taken);
+            }
+            isCut.set(Stream.of("old1", "old3").anyMatch(item -> request.text().contains(item) && cutOnce.add(item)));
+            return isCut.get() ? cut : Cut.NONE;
+        })) {
+            List<String> faulty = new ArrayList<>(command);
+            faulty.set(faulty.indexOf(address(server)), proxy.connectString());
+            outcome = undo(faulty);
+        }
+
+        assertThat(cutOnce).hasSize(2);
+        if (cut == Cut.REQUEST) {
+            outcome.succeeded();
+        } else if (outcome.exit() != 0) {
+            outcome.failedWith("/app/item-0000000001: ", "reply was lost");
+            undo(command).succeeded();
+        }
+        taken.addAll(items());
+        assertThat(taken).containsExactlyInAnyOrderElementsOf(offered);
+    }
+
+    /** Takes the oldest items. */
+    private void consume(int count, List<String> taken) {
+        try {
+            for (String name : app.getChildren("/app", false).stream()
+                    .sorted()
+                    .limit(count)
+                    .toList()) {
+                taken.add(get(app, "/app/" + name));
+                app.delete("/app/" + name, -1);
+            }
+        } catch (Exception e) {
+            throw new IllegalStateException("the consumer failed", e);
+        }
     }
 
     private void offerTogether(Random random, int count, List<String> offered) throws Exception {
