@@ -108,13 +108,13 @@ public final class QuorumRecovery {
         }
     }
 
-    private static int longestLeaseMillis(Comparison comparison) {
+    /** The owner of a lease may be known only to the lost servers, and no survivor's data shows when they stopped. */
+    private int longestLeaseMillis(Comparison comparison) {
         return comparison.all().stream()
                 .map(Survivor::history)
                 .filter(Objects::nonNull)
                 .mapToInt(History::leaseMillis)
-                .max()
-                .orElse(0);
+                .reduce(settings.config().maxSessionTimeoutMillis(), Math::max);
     }
 
     /**
@@ -125,8 +125,8 @@ public final class QuorumRecovery {
         long endNanos = examinedNanos + TimeUnit.MILLISECONDS.toNanos(waitMillis);
         if (endNanos - System.nanoTime() > 0) {
             output.paragraph("Waiting up to " + waitMillis
-                    + " ms, the longest session timeout of a client that owns an ephemeral"
-                    + " znode, so that old leases run out. If the quorum was lost longer ago, --no-wait is safe.");
+                    + " ms, the longest session timeout that a client can have,"
+                    + " so that old leases run out. If the quorum was lost longer ago, --no-wait is safe.");
             TimeUnit.NANOSECONDS.sleep(endNanos - System.nanoTime());
         }
     }

@@ -76,9 +76,11 @@ final class DataDirRestore {
                 + target.resolve(VERSIONED) + ". Its zxids continue above " + Zxid.of(epoch, 0) + " (epoch " + epoch
                 + ").");
         if (LeaseWait.isInProgress(tree)) {
+            int knownMillis = LeaseWait.millis(tree);
             output.line(
-                    "After their first start, the servers accept no session for " + LeaseWait.millis(tree)
-                            + " ms, so that old leases run out. --no-wait skips this, and 'matriarch restore --end-wait' ends it.");
+                    "After their first start, the servers accept no session for their maxSessionTimeout"
+                            + (knownMillis > 1 ? " or " + knownMillis + " ms, whichever is longer" : "")
+                            + ", so that old leases run out. --no-wait skips this, and 'matriarch restore --end-wait' ends it.");
         }
     }
 

@@ -84,7 +84,9 @@ public final class Restore {
                 SourceConfig.clientAddresses(settings.from(), false));
         keepIsolation(archive, point, tree, false);
         long epoch = newEpoch(archive, highestEpoch(archive, tree), database.epoch());
-        int waitMillis = database.skipsWait() ? 0 : LeaseWait.requiredMillis(tree);
+        // Later owners are not in the tree, so there is always a wait. The servers extend it to their
+        // maxSessionTimeout.
+        int waitMillis = database.skipsWait() ? 0 : Math.max(1, LeaseWait.requiredMillis(tree));
         RestoredTree.expireSessions(tree);
         LeaseWait.begin(tree, waitMillis);
         restore.preview(tree, epoch);

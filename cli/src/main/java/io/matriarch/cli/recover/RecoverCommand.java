@@ -86,7 +86,7 @@ public final class RecoverCommand implements Callable<Integer> {
     @Option(
             names = "--no-wait",
             description =
-                    "Do not wait for old leases. This is safe if the quorum was lost more than a session timeout ago.")
+                    "Do not wait for old leases. This is safe if the quorum was lost more than maxSessionTimeout ago.")
     private boolean skipsWait;
 
     @Override

@@ -37,8 +37,9 @@ import picocli.CommandLine.Spec;
                     + " after an interruption. It advances sequence counters, but cannot restore stat fields. 'matriarch history' prints"
                     + " the command that undoes a deletion.%n",
             "Without --path, it restores the whole database: into a running Matriarch ensemble, or into a new data directory. All"
-                    + " sessions expire, and the epoch rises, so zxids never repeat. If clients owned ephemeral znodes, the servers"
-                    + " then accept no new session for the longest of their session timeouts, so that old leases run out.%n",
+                    + " sessions expire, and the epoch rises, so zxids never repeat. The servers then accept no new session"
+                    + " until old leases have run out: for the longest session timeout of an owner of an ephemeral znode, and with"
+                    + " --data-dir for at least their maxSessionTimeout.%n",
             "Without --yes, it only prints what would change. Exit codes: 0 done, 1 failed or incomplete, 2 invalid arguments."
         },
         optionListHeading = "%nOptions:%n",
@@ -63,8 +64,8 @@ import picocli.CommandLine.Spec;
                     + " or /zookeeper. TTLs start again.",
             "- It advances sequence counters, so that no number is issued twice. Recursive watches see a"
                     + " child named matriarch-counter-step.",
-            "- A queue item whose name is taken moves to the end of the queue. A repeated run or a lost"
-                    + " reply can add an item twice.",
+            "- A queue item whose name is taken moves to the end of the queue. A repeated run can add an"
+                    + " item twice, unless it has --deleted-until and a source that is up to date.",
             "- It prints an import command that brings back what it replaced, as persistent znodes. That"
                     + " does not delete what it created.",
             "- Under a restrictive ACL, it temporarily adds entries for you and the marker ip:0.0.0.0/32."

@@ -365,7 +365,13 @@ class BackupCommandTest {
         Files.move(data, directory.resolve("original"));
         assertThat(new CommandLine(new RestoreCommand())
                         .setOut(new PrintWriter(new StringWriter()))
-                        .execute("--from=" + backup, "--at=" + at, "--data-dir=" + data, "--epoch=9", "--yes"))
+                        .execute(
+                                "--from=" + backup,
+                                "--at=" + at,
+                                "--data-dir=" + data,
+                                "--epoch=9",
+                                "--yes",
+                                "--no-wait"))
                 .isZero();
         startServer(1);
     }

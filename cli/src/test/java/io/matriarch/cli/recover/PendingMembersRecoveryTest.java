@@ -87,7 +87,7 @@ class PendingMembersRecoveryTest {
         assertThat(refused.text()).contains("unfinished reconfiguration", "3, 4", "--force");
         assertThat(refused.exit()).isEqualTo(1);
 
-        assertServesAfter(site.recover(1, site.zooCfg(voters), "--yes", "--force"));
+        assertServesAfter(site.recover(1, site.zooCfg(voters), "--yes", "--no-wait", "--force"));
     }
 
     @Test
@@ -107,7 +107,7 @@ class PendingMembersRecoveryTest {
         stopWhileGrowingFrom(2);
         Files.writeString(pendingFile(1), "server.3=127.0");
 
-        Run run = site.recover(1, "--yes");
+        Run run = site.recover(1, "--yes", "--no-wait");
 
         assertThat(run.text()).contains("is not a valid configuration", "May be lost");
         assertServesAfter(run);

@@ -130,7 +130,7 @@ class RecoverCommandTest {
                     .doesNotContain("isolation");
             assertThat(site.files(1)).isEqualTo(before);
 
-            Run run = assertSucceeds(site.recover(1, "--yes"));
+            Run run = assertSucceeds(site.recover(1, "--yes", "--no-wait"));
             assertThat(site.logDir(1).resolve("version-2/former.1")).isDirectoryContaining("glob:**/log.*00000001");
             assertThat(Path.of(site.zooCfg(1) + ".former")).content().contains("server.3");
             Map<Path, String> after = site.files(1);
@@ -160,7 +160,7 @@ class RecoverCommandTest {
         try (Site site = new Site(directory, 3, 0, "reconfigEnabled=true", "skipACL=yes")) {
             loseMajority(site);
             assertThat(site.zooCfg(1)).content().contains("dynamicConfigFile");
-            Run run = assertSucceeds(site.recover(1, "--yes"));
+            Run run = assertSucceeds(site.recover(1, "--yes", "--no-wait"));
             site.serve(1);
             assertThat(Site.shell("--servers", site.address(1), "get", "/zookeeper/config")
                             .exit())
@@ -194,7 +194,7 @@ class RecoverCommandTest {
     void formerMembersStayApartBeforeAndAfterTheyAreListedAgain() throws Exception {
         try (Site site = new Site(directory, 3, 0)) {
             loseMajority(site);
-            Run run = assertSucceeds(site.recover(1, "--yes"));
+            Run run = assertSucceeds(site.recover(1, "--yes", "--no-wait"));
             site.serve(1, 2, 3);
             assertThat(site.children(1)).containsExactly("kept");
             assertThat(site.children(2))
@@ -278,14 +278,16 @@ class RecoverCommandTest {
     }
 
     @Test
-    void itLetsOldLeasesRunOutBeforeTheSurvivorCanStart() throws Exception {
+    void itLetsLeasesOfTheLostHistoryRunOutBeforeTheSurvivorCanStart() throws Exception {
         try (Site site = new Site(directory, 3, 0, "minSessionTimeout=4000", "maxSessionTimeout=4000")) {
             site.serve(1, 2, 3);
-            ZooKeeper owner = site.connect(1);
+            site.create(1, "/kept");
+            site.kill(1);
+            site.create(2, "/lost");
+            ZooKeeper owner = site.connect(2);
             try {
                 owner.create("/lock", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
-                site.create(1, "/kept");
-                site.kill(1, 2, 3);
+                site.kill(2, 3);
                 long lostNanos = System.nanoTime();
 
                 assertSucceeds(site.recover(1, "--yes"));
@@ -308,7 +310,7 @@ class RecoverCommandTest {
             Files.createDirectories(Path.of(site.zooCfg(1) + ".tmp"));
             String before = Files.readString(site.zooCfg(1));
             for (int i = 0; i < 4; i++) {
-                assertThat(assertSucceeds(site.recover(1, "--yes", "--above", "0x7a12000000001"))
+                assertThat(assertSucceeds(site.recover(1, "--yes", "--no-wait", "--above", "0x7a12000000001"))
                                 .text())
                         .contains(
                                 "still lists the former members", "standaloneEnabled=false", "keep zoo.cfg unchanged");
@@ -392,7 +394,8 @@ class RecoverCommandTest {
                             .filter(line -> line.startsWith("server.1"))
                             .toList());
             assertRefused(site.recover(1, "--yes"), "only voter", "--force");
-            assertThat(assertSucceeds(site.recover(1, "--yes", "--force")).text())
+            assertThat(assertSucceeds(site.recover(1, "--yes", "--no-wait", "--force"))
+                            .text())
                     .contains("May be lost");
             site.serve(1);
             assertThat(site.create(1, "/new")).isGreaterThan(lost);
@@ -403,12 +406,12 @@ class RecoverCommandTest {
     void zxidsRiseThroughARecoveryThatTheSurvivorMissed_andThroughARestore() throws Exception {
         try (Site site = new Site(directory, 3, 0)) {
             loseMajority(site);
-            assertSucceeds(site.recover(2, "--yes"));
+            assertSucceeds(site.recover(2, "--yes", "--no-wait"));
             site.serve(2);
             long first = site.create(2, "/first");
             site.kill(2);
 
-            assertSucceeds(site.recover(1, "--yes"));
+            assertSucceeds(site.recover(1, "--yes", "--no-wait"));
             site.serve(1);
             long second = site.create(1, "/second");
             site.kill(1);
@@ -423,7 +426,8 @@ class RecoverCommandTest {
                     "latest",
                     "--data-dir",
                     site.dataDir(1),
-                    "--yes"));
+                    "--yes",
+                    "--no-wait"));
             site.serve(1);
             assertThat(site.create(1, "/third")).isGreaterThan(second);
         }
@@ -438,7 +442,15 @@ class RecoverCommandTest {
             List<String> members = site.members();
             Path restored = directory.resolve("restored");
             assertSucceeds(Site.run(
-                    new RestoreCommand(), "--from", site.zooCfg(1), "--at", "latest", "--data-dir", restored, "--yes"));
+                    new RestoreCommand(),
+                    "--from",
+                    site.zooCfg(1),
+                    "--at",
+                    "latest",
+                    "--data-dir",
+                    restored,
+                    "--yes",
+                    "--no-wait"));
             for (int sid = 1; sid <= 3; sid++) {
                 site.wipe(sid);
                 copy(restored.resolve("version-2"), site.dataDir(sid).resolve("version-2"));
@@ -463,7 +475,7 @@ class RecoverCommandTest {
             site.serve(1, 2);
             site.create(1, "/kept");
             site.kill(1, 2);
-            assertThat(assertSucceeds(site.recover(1, "--yes")).text())
+            assertThat(assertSucceeds(site.recover(1, "--yes", "--no-wait")).text())
                     .contains("No acknowledged write is lost", "server.3=HOST3:2888:3888");
         }
     }

@@ -359,7 +359,8 @@ class DatabaseRestoreTest {
         restore("--from", source, "--at", point, "--data-dir", first, "--epoch", 7, "--yes")
                 .failedWith("epoch 7");
         assertThat(first).doesNotExist();
-        restore("--from", source, "--at", point, "--data-dir", first, "--yes").succeeded();
+        restore("--from", source, "--at", point, "--data-dir", first, "--yes", "--no-wait")
+                .succeeded();
         restore("--from", source, "--at", point, "--data-dir", first, "--yes").failedWith("already holds data");
         Path second = directory.resolve("second");
         restore("--from", source, "--at", point, "--data-dir", second, "--yes").succeeded();

@@ -77,7 +77,8 @@ class EnsembleMistakesTest {
                                     "latest",
                                     "--data-dir",
                                     copy,
-                                    "--yes")
+                                    "--yes",
+                                    "--no-wait")
                             .succeeded()
                             .text())
                     .doesNotContain("committed");
@@ -139,7 +140,15 @@ class EnsembleMistakesTest {
         try (MatriarchServer production = member("production");
                 ZooKeeper real = superuser(address(production))) {
             put(real, "/app", "real");
-            restore("--from", source, "--at", "latest", "--data-dir", directory.resolve("staging"), "--yes")
+            restore(
+                            "--from",
+                            source,
+                            "--at",
+                            "latest",
+                            "--data-dir",
+                            directory.resolve("staging"),
+                            "--yes",
+                            "--no-wait")
                     .succeeded();
         }
         try (MatriarchServer staging = member("staging", "4lw.commands.whitelist=srvr")) {

@@ -34,6 +34,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 @MethodSource("io.matriarch.cli.secured.SecuredFixture#modes")
 @Timeout(900)
 class SecuredRunbooksMatrix {
+    /** A recovery waits this long. */
+    private static final String SHORT_LEASES = "maxSessionTimeout=20000";
+
     private static final String BACK_UP = "matriarch backup --to \"$BACKUP\"";
 
     @Parameter
@@ -102,7 +105,7 @@ class SecuredRunbooksMatrix {
     @Test
     @Covers({"runbook Lost quorum", "command recover"})
     void lostQuorum() throws Exception {
-        start("reconfigEnabled=false");
+        start("reconfigEnabled=false\n" + SHORT_LEASES);
         loseDisk(2);
         loseDisk(3);
         execute(steps("Lost quorum"));
@@ -148,7 +151,7 @@ class SecuredRunbooksMatrix {
     @Test
     @Covers("runbook All disks lost")
     void allDisksLost() throws Exception {
-        start("");
+        start(SHORT_LEASES);
         terminal.onServer(1, BACK_UP);
         ensemble.create("/app/lost");
         for (int sid : SecuredEnsemble.IDS) {
