@@ -12,6 +12,7 @@ import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.disk.LogFormat;
+import io.matriarch.wire.election.RepairDecoder;
 import io.matriarch.wire.election.RepairMessage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -84,7 +85,7 @@ class LogRepairTest {
             RepairMessage.Response response = peer.readForRepair(new Effect.ReadForRepair(PEER, damage.need()))
                     .response();
             damage = lane.applyRepair(new Effect.ApplyRepair(
-                            PEER, (RepairMessage.Response) RepairMessage.decode(response.encode())))
+                            PEER, (RepairMessage.Response) new RepairDecoder().decode(response.encode())))
                     .remaining();
         }
         return damage;

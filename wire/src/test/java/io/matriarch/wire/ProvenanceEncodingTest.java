@@ -2,12 +2,14 @@ package io.matriarch.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.wire.disk.SnapshotPiece;
 import io.matriarch.wire.election.CopyMessage;
 import io.matriarch.wire.election.HistoryClaim;
 import io.matriarch.wire.election.HistoryClaim.Presence;
 import io.matriarch.wire.election.HistoryClaim.Stored;
 import io.matriarch.wire.election.Notification;
 import io.matriarch.wire.election.PeerState;
+import io.matriarch.wire.election.RepairDecoder;
 import io.matriarch.wire.election.RepairMessage;
 import io.matriarch.wire.quorum.EnsembleSecret;
 import io.matriarch.wire.quorum.LeaderInfo;
@@ -31,6 +33,9 @@ class ProvenanceEncodingTest {
     private static final Provenance PROVENANCE = Provenance.founded(new EnsembleId(11))
             .forked(ID, Zxid.of(1, 5), Zxid.of(2, 3))
             .with(Admissions.NONE.admit(TWO, -7).withVoters(new TreeSet<>(List.of(TWO))));
+    private static final CopyMessage.Header HEADER =
+            new CopyMessage.Header(4, Zxid.of(3, 1), Zxid.of(3, 2), 9, PROVENANCE, "c", EnsembleSecret.NONE);
+    private static final SnapshotPiece NO_TABLES = new SnapshotPiece.Tables(Map.of(), Map.of());
     private static final String ENCODED = "000000000000000d 000000000000000b 0000000100000005 0000000200000003"
             + " 00000001 0000000000000002 fffffffffffffff9 00000001 0000000000000002 01";
 
@@ -110,32 +115,47 @@ class ProvenanceEncodingTest {
                 .isEqualTo(new Stored(4, Zxid.of(3, 2), PROVENANCE, false, false));
     }
 
+    private static RepairMessage decodeRequested(Bytes body) {
+        RepairDecoder decoder = new RepairDecoder();
+        decoder.sent(new CopyMessage.Request(7, true));
+        return decoder.decode(body);
+    }
+
+    @Test
+    void aPieceThatDoesNotContinueTheRequestedCopyIsARefusal() {
+        Bytes second = new CopyMessage.Piece(7, 1, null, List.of(NO_TABLES), List.of()).encode();
+        Bytes ofAnother = new CopyMessage.Piece(8, 0, HEADER, List.of(NO_TABLES), List.of()).encode();
+
+        assertThat(decodeRequested(second)).isEqualTo(new CopyMessage.Refusal(7));
+        assertThat(decodeRequested(ofAnother)).isEqualTo(new CopyMessage.Refusal(8));
+        assertThat(new RepairDecoder().decode(ofAnother)).isEqualTo(new CopyMessage.Refusal(8));
+    }
+
     @Test
     void theFirstPieceOfACopyEndsWithTheSessionSecret() {
         EnsembleSecret secret = EnsembleSecret.active("a".repeat(64));
         CopyMessage.Header header = new CopyMessage.Header(4, Zxid.of(3, 1), Zxid.of(3, 2), 9, PROVENANCE, "c", secret);
         CopyMessage.Piece piece = new CopyMessage.Piece(7, 0, header, List.of(), List.of());
 
-        assertThat(RepairMessage.decode(piece.encode())).isEqualTo(piece);
+        assertThat(decodeRequested(piece.encode())).isEqualTo(piece);
     }
 
     @Test
     void copyMessages() {
-        CopyMessage.Header header =
-                new CopyMessage.Header(4, Zxid.of(3, 1), Zxid.of(3, 2), 9, PROVENANCE, "c", EnsembleSecret.NONE);
         Map<RepairMessage, String> forms = Map.of(
                 new CopyMessage.Request(7, true),
                 "4d435059 00000000 0000000000000007 01",
                 new CopyMessage.Refusal(7),
                 "4d435059 00000002 0000000000000007",
-                new CopyMessage.Piece(7, 0, header, List.of(Bytes.utf8("a")), List.of(Bytes.utf8("b"))),
+                new CopyMessage.Piece(7, 0, HEADER, List.of(NO_TABLES), List.of(Bytes.utf8("b"))),
                 "4d435059 00000001 0000000000000007 00000000 0000000000000004 0000000300000001 0000000300000002"
-                        + "0000000000000009" + ENCODED + "00000001 63 00000001 00000001 61 00000001 00000001 62");
+                        + "0000000000000009" + ENCODED + "00000001 63 00000001 00000008 00000000 00000000"
+                        + "00000001 00000001 62");
         forms.forEach((message, hex) -> {
-            check(message, RepairMessage::encode, RepairMessage::decode, hex);
+            check(message, RepairMessage::encode, ProvenanceEncodingTest::decodeRequested, hex);
             assertThat(RepairMessage.isOne(message.encode())).isTrue();
-            CodecProperties.survivesEveryCut(message.encode(), RepairMessage::decode);
-            CodecProperties.survivesNoise(new Random(1), message.encode(), RepairMessage::decode);
+            CodecProperties.survivesEveryCut(message.encode(), ProvenanceEncodingTest::decodeRequested);
+            CodecProperties.survivesNoise(new Random(1), message.encode(), ProvenanceEncodingTest::decodeRequested);
         });
     }
 }

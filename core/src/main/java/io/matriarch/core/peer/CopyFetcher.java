@@ -8,6 +8,8 @@ import io.matriarch.core.zab.role.ZabContext;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.election.CopyMessage;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +21,9 @@ final class CopyFetcher {
     private static final int MAX_DELAY_MILLIS = 30_000;
 
     private final ZabContext zab;
+
+    /** The sources that have failed. Each is asked again only after the others. */
+    private final Set<ServerId> failedSources = new TreeSet<>();
 
     private @Nullable Attempt attempt;
     private int delayMillis = FIRST_DELAY_MILLIS;
@@ -52,7 +57,7 @@ final class CopyFetcher {
 
     /** Plans or starts an attempt if the rules name a source. Called at the end of each step in which this server withholds its vote. */
     void advance() {
-        ServerId source = attempt == null ? zab.guard().copySource() : null;
+        ServerId source = attempt == null ? nextSource() : null;
         if (source == null) {
             cancelPlan();
         } else if (startNanos == Long.MAX_VALUE) {
@@ -62,6 +67,20 @@ final class CopyFetcher {
             attempt = new Attempt(source, zab.now());
             zab.out().emit(new Effect.SendRepair(source, new CopyMessage.Request(attempt.id, true)));
         }
+    }
+
+    private @Nullable ServerId nextSource() {
+        ServerId untried = zab.guard().copySource(failedSources);
+        if (untried != null || failedSources.isEmpty()) {
+            return untried;
+        }
+        failedSources.clear();
+        return zab.guard().copySource(failedSources);
+    }
+
+    /** Whether the arriving tree does not fit next to the current one. */
+    boolean lacksRoom() {
+        return attempt != null && attempt.incoming != null && attempt.incoming.lacksRoom();
     }
 
     /** Whether {@code source} has begun to send this server's first copy. A server with an older copy needs only a DIFF from a leader. */
@@ -87,7 +106,7 @@ final class CopyFetcher {
                 current.progressNanos = zab.now().nanos();
                 incomingOf(current, piece).received(piece);
             } else {
-                fail(current, "it cannot give a copy now");
+                fail(current, "it refused, or a piece was lost");
             }
         } catch (MalformedException e) {
             fail(current, String.valueOf(e.getMessage()));
@@ -135,6 +154,7 @@ final class CopyFetcher {
 
     private void fail(Attempt failed, String reason) {
         log("cannot copy the data of server " + failed.source + ": " + reason);
+        failedSources.add(failed.source);
         abandon();
         delayMillis = Math.min(2 * delayMillis, MAX_DELAY_MILLIS);
     }

@@ -6,7 +6,6 @@ import io.matriarch.core.tree.FrozenTree;
 import io.matriarch.core.zab.log.History;
 import io.matriarch.core.zab.role.ZabContext;
 import io.matriarch.wire.Bytes;
-import io.matriarch.wire.JuteWriter;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.disk.SnapshotEncoder;
 import io.matriarch.wire.disk.SnapshotPiece;
@@ -90,16 +89,13 @@ final class CopySender {
      */
     private CopyMessage.Piece nextPiece(Outgoing copy, CopyMessage.@Nullable Header header) {
         int limitBytes = history.config().pieceBytes();
-        List<Bytes> snapshot = new ArrayList<>();
+        List<SnapshotPiece> snapshot = new ArrayList<>();
         long bytes = 0;
         while (!copy.isTreeSent && bytes < limitBytes) {
             SnapshotPiece piece = Objects.requireNonNull(copy.view.next(limitBytes));
             copy.isTreeSent = piece instanceof SnapshotPiece.End;
-            JuteWriter out = new JuteWriter();
-            SnapshotEncoder.encodeForWire(piece, out);
-            Bytes encoded = out.toBytes();
-            snapshot.add(encoded);
-            bytes += encoded.length();
+            snapshot.add(piece);
+            bytes += SnapshotEncoder.sizeForWire(piece);
         }
         List<Bytes> records = new ArrayList<>();
         while (copy.isTreeSent

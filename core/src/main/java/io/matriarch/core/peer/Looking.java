@@ -97,8 +97,8 @@ final class Looking implements Role {
             throw new IllegalStateException("server " + zab.self() + " votes again without withdrawing its vote");
         }
         stage = new Preparing();
-        if (zab.history().isReloading()) {
-            return; // reloaded() calls this method again
+        if (zab.history().lacksTree()) {
+            return; // reloaded() or installCopy() calls this method again
         }
         zab.gate().whenStored(this::vote);
     }
@@ -179,6 +179,9 @@ final class Looking implements Role {
 
     @Override
     public Next endStep() {
+        if (zab.history().isReleased()) {
+            installCopy();
+        }
         if (!(stage instanceof Voting voting)) {
             return next;
         }
@@ -199,32 +202,46 @@ final class Looking implements Role {
             next = new Next.Become(
                     following, "joined server " + following.zabRole().learnerMaster());
         }
-        if (decision == null
-                ? voting.ownVote.equals(Vote.OF_EMPTY_VOTER)
-                : copy.isFirstArrivingFrom(decision.leader())) {
-            advanceCopy();
-        } else {
+        if (!mayChangeHistory()) {
             copy.cancelPlan();
+        } else if (!installCopy()) {
+            copy.advance();
         }
         return next;
     }
 
     /**
-     * Starts or installs a provisional copy. Called only while no election waits for this server's vote and no leader has its connection,
-     * so that neither sees its history change. A copy that has started continues meanwhile, because that election can fail.
+     * Whether no election waits for this server's vote and no leader has its connection, so that neither would see its history change. A
+     * copy that has started continues otherwise too, because that election can fail.
      */
-    private void advanceCopy() {
+    private boolean mayChangeHistory() {
+        if (!(stage instanceof Voting voting)) {
+            return false;
+        }
+        Decision decision = voting.attempt.decision();
+        return decision == null
+                ? voting.ownVote.equals(Vote.OF_EMPTY_VOTER)
+                : copy.isFirstArrivingFrom(decision.leader());
+    }
+
+    /** Installs the provisional copy if it is complete, and returns whether it was. */
+    private boolean installCopy() {
         IncomingCopy complete = copy.takeComplete();
-        if (complete == null) {
-            copy.advance();
-        } else {
+        if (complete != null) {
             restartVote("this server has copied another voter's data", () -> integrity.install(complete));
         }
+        return complete != null;
     }
 
     @Override
     public void copyReceived(ServerId from, CopyMessage response) {
         copy.received(from, response);
+        if (copy.lacksRoom() && mayChangeHistory()) {
+            withdraw("this server makes room for a newer copy");
+            zab.history().release(zab.now());
+        } else if (copy.lacksRoom()) {
+            copy.abandon();
+        }
     }
 
     @Override

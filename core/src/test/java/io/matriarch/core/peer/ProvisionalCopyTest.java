@@ -15,12 +15,15 @@ import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.Provenance;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
+import io.matriarch.wire.disk.SnapshotEncoder;
 import io.matriarch.wire.election.CopyMessage;
 import io.matriarch.wire.election.HistoryClaim;
 import io.matriarch.wire.election.Notification;
 import io.matriarch.wire.election.PeerState;
+import io.matriarch.wire.election.RepairDecoder;
 import io.matriarch.wire.election.RepairMessage;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +43,8 @@ class ProvisionalCopyTest {
     /** The number of each server's effects that were delivered to the other servers. */
     private final Map<PeerFixture, Integer> delivered = new HashMap<>();
 
+    private final Map<List<PeerFixture>, RepairDecoder> decoders = new HashMap<>();
+
     /** Delivers the election traffic among the servers, in its encoded form, while 100 ms pass. */
     private void exchange(Predicate<RepairMessage> passes, PeerFixture... servers) {
         for (int round = 0; round < 500; round++) {
@@ -58,17 +63,24 @@ class ProvisionalCopyTest {
         exchange(message -> true, servers);
     }
 
-    private static void deliver(Effect effect, PeerFixture from, PeerFixture to, Predicate<RepairMessage> passes) {
+    private void deliver(Effect effect, PeerFixture from, PeerFixture to, Predicate<RepairMessage> passes) {
         ServerId sender = new ServerId(from.self);
         if (effect instanceof Effect.SendNotification send && send.to().value() == to.self) {
             to.step(new Event.NotificationReceived(
                     sender, Notification.decode(send.notification().encode())));
-        } else if (effect instanceof Effect.SendRepair send
-                && send.to().value() == to.self
-                && passes.test(send.message())) {
-            to.step(new Event.RepairReceived(
-                    sender, RepairMessage.decode(send.message().encode())));
+        } else if (effect instanceof Effect.SendRepair send && send.to().value() == to.self) {
+            decoderOf(from, to).sent(send.message());
+            byte[] frame = send.message().encode().toByteArray();
+            RepairMessage message = decoderOf(to, from).decode(Bytes.wrap(frame));
+            Arrays.fill(frame, (byte) 0); // the host reuses its buffer
+            if (passes.test(message)) {
+                to.step(new Event.RepairReceived(sender, message));
+            }
         }
+    }
+
+    private RepairDecoder decoderOf(PeerFixture receiver, PeerFixture sender) {
+        return decoders.computeIfAbsent(List.of(receiver, sender), unused -> new RepairDecoder());
     }
 
     private void restart(PeerFixture server) {
@@ -131,10 +143,11 @@ class ProvisionalCopyTest {
                 .filteredOn(piece -> !piece.records().isEmpty())
                 .hasSizeGreaterThan(1)
                 .allSatisfy(piece -> {
-                    List<Bytes> parts = new ArrayList<>(piece.snapshot());
-                    parts.addAll(piece.records());
-                    assertThat(parts.size() == 1
-                                    || parts.stream().mapToInt(Bytes::length).sum() <= pieceBytes)
+                    long bytes = piece.snapshot().stream()
+                                    .mapToLong(SnapshotEncoder::sizeForWire)
+                                    .sum()
+                            + piece.records().stream().mapToInt(Bytes::length).sum();
+                    assertThat(piece.snapshot().size() + piece.records().size() == 1 || bytes <= pieceBytes)
                             .isTrue();
                 });
         restart(wiped);
@@ -339,6 +352,62 @@ class ProvisionalCopyTest {
 
         exchange(wiped.afterMillis(2L * PeerFixture.INIT_LIMIT * PeerFixture.TICK), holder);
         assertThat(wiped.status().lastLogged()).isEqualTo(LAST);
+    }
+
+    @Test
+    void anotherSourceIsAskedAfterAFailure() {
+        PeerFixture three = new PeerFixture(3, 5);
+        Provenance five = ensembleOf(5, 1, 2, 3, 4, 5);
+        PeerFixture one = new PeerFixture(1, 5, diskOf(1, five));
+        PeerFixture two = new PeerFixture(2, 5, diskOf(1, five));
+        exchange(message -> false, three, one, two);
+        assertThat(three.effects(Effect.SendRepair.class)).hasSize(1);
+
+        for (int failure = 0; failure < 2; failure++) {
+            exchange(message -> false, three.afterMillis((long) PeerFixture.INIT_LIMIT * PeerFixture.TICK), one, two);
+            exchange(message -> false, three.afterMillis(1_000), one, two);
+        }
+
+        assertThat(three.effects(Effect.SendRepair.class))
+                .extracting(send -> send.to().value())
+                .startsWith(1L, 2L, 1L);
+    }
+
+    /** The wiped server has an older copy, and its heap has room for one tree. */
+    private void holdOlderCopyInSmallHeap() {
+        exchange(wiped, holder);
+        holder.disk().log(Entries.entries(1, 3, 3));
+        restart(holder);
+        restart(wiped);
+        wiped.peer().buffers().fixAt(wiped.peer().tree().heapBytes() + 1);
+    }
+
+    @Test
+    void anOlderCopyIsReplacedAlthoughTwoTreesDoNotFit() {
+        holdOlderCopyInSmallHeap();
+        List<RepairMessage> inFlight = startCopy();
+        assertThat(wiped.peer().isTreeReleased()).isTrue();
+
+        inFlight.forEach(piece -> wiped.step(new Event.RepairReceived(new ServerId(1), piece)));
+        exchange(wiped, holder);
+
+        assertThat(wiped.status().lastLogged()).isEqualTo(LAST.next());
+        assertThat(wiped.peer().tree().digest()).isEqualTo(holder.peer().tree().digest());
+    }
+
+    @Test
+    void aReleasedCopyIsReloadedIfItsReplacementFails() {
+        holdOlderCopyInSmallHeap();
+        long digest = wiped.peer().tree().digest();
+        startCopy();
+        assertThat(wiped.peer().isTreeReleased()).isTrue();
+
+        wiped.step(new Event.ElectionLinkDown(new ServerId(1)));
+        PeerFixture two = new PeerFixture(2, 3);
+        exchange(two, wiped);
+
+        assertThat(two.status().lastLogged()).isEqualTo(LAST);
+        assertThat(two.peer().tree().digest()).isEqualTo(digest);
     }
 
     @Test

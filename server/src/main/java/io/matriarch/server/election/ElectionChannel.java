@@ -5,6 +5,7 @@ import io.matriarch.wire.Bytes;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.election.CopyMessage;
 import io.matriarch.wire.election.Notification;
+import io.matriarch.wire.election.RepairDecoder;
 import io.matriarch.wire.election.RepairMessage;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -32,6 +33,7 @@ final class ElectionChannel extends ChannelInboundHandlerAdapter {
     private final long id;
     private final ElectionPort port;
     private final ReceiveBuffer received = new ReceiveBuffer();
+    private final RepairDecoder repairs = new RepairDecoder();
     private @Nullable Channel channel;
     private boolean isClosed;
 
@@ -65,6 +67,7 @@ final class ElectionChannel extends ChannelInboundHandlerAdapter {
         }
         maxFrameBytes = message.isResponse() ? maxFrameBytes : RepairMessage.MAX_BYTES;
         queuedResponses += responses;
+        repairs.sent(message);
         channel.writeAndFlush(frame(channel, message.encode())).addListener(done -> queuedResponses -= responses);
     }
 
@@ -115,11 +118,12 @@ final class ElectionChannel extends ChannelInboundHandlerAdapter {
             received.skip(4);
             // More pieces follow a piece of a copy. The next small frame frees the array.
             received.keepUpTo(Math.min(2 * length, MAX_KEPT_BYTES));
-            Bytes body = received.take(length);
+            Bytes body = received.view().slice(0, length);
             if (RepairMessage.isOne(body)) {
-                port.received(id, RepairMessage.decode(body));
+                received.skip(length);
+                port.received(id, repairs.decode(body));
             } else {
-                decodeNotification(body);
+                decodeNotification(received.take(length));
             }
         }
     }

@@ -410,13 +410,8 @@ public final class QuorumLink extends ChannelInboundHandlerAdapter implements Li
     }
 
     private void decodeSnapshot(SnapshotDecoder decoder) {
-        decoder.feed(received.view());
+        decoder.decode(received.view(), piece -> events.add(new Event.SnapshotPieceReceived(id, piece)));
         received.skip(received.length());
-        SnapshotPiece piece = decoder.next();
-        while (piece != null) {
-            events.add(new Event.SnapshotPieceReceived(id, piece));
-            piece = decoder.next();
-        }
         if (decoder.isDone()) {
             received.append(decoder.rest());
             snapshot = null;

@@ -1,7 +1,6 @@
 package io.matriarch.sim.world;
 
 import io.matriarch.core.peer.Peer;
-import io.matriarch.core.port.Event;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.sim.apache.ApacheDisk;
 import io.matriarch.sim.apache.ApacheRelease;
@@ -18,10 +17,8 @@ import io.matriarch.sim.net.VirtualNetwork;
 import io.matriarch.sim.time.RandomSource;
 import io.matriarch.storage.StorageException;
 import io.matriarch.wire.Bytes;
-import io.matriarch.wire.ServerId;
 import io.matriarch.wire.election.Notification;
 import io.matriarch.wire.election.PeerState;
-import io.matriarch.wire.election.RepairMessage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Objects;
@@ -512,7 +509,7 @@ final class SimHost implements ElectionMesh.Port {
                     Invariant.PEER_UNHARMED, "server " + from + " sends a repair message to ZooKeeper server " + sid);
         }
         if (process instanceof SimProcess matriarch) {
-            matriarch.deliver(new Event.RepairReceived(new ServerId(from), RepairMessage.decode(body)));
+            matriarch.repairReceived(from, body);
         }
     }
 

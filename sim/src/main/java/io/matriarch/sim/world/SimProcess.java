@@ -21,8 +21,11 @@ import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.election.Notification;
 import io.matriarch.wire.election.PeerState;
+import io.matriarch.wire.election.RepairDecoder;
 import java.util.ArrayDeque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** One process of a Matriarch server: the core, which processes one event at a time, and the host that performs its effects. */
@@ -36,6 +39,7 @@ final class SimProcess implements HostedServer {
     private final ElectionWire wire;
     private final Peer peer;
     private final OverloadMonitor overload;
+    private final Map<Integer, RepairDecoder> repairs = new HashMap<>();
     private final ArrayDeque<Event> inbox = new ArrayDeque<>();
 
     /** The status since the last step, if it was requested. */
@@ -305,6 +309,14 @@ final class SimProcess implements HostedServer {
         }
     }
 
+    void repairReceived(int from, Bytes body) {
+        deliver(new Event.RepairReceived(new ServerId(from), repairsOf(from).decode(body)));
+    }
+
+    private RepairDecoder repairsOf(int sid) {
+        return repairs.computeIfAbsent(sid, unused -> new RepairDecoder());
+    }
+
     private void perform(Effect effect) {
         if (effect instanceof Effect.SendNotification send) {
             Notification sent = send.notification();
@@ -312,6 +324,7 @@ final class SimProcess implements HostedServer {
             world.mesh().send(host.sid(), (int) send.to().value(), isCoded ? Notification.decode(sent.encode()) : sent);
         } else if (effect instanceof Effect.SendRepair send) {
             SimHost to = world.hosts().get((int) send.to().value() - 1);
+            repairsOf(to.sid()).sent(send.message());
             Bytes body = send.message().encode();
             world.mesh().carry(host.sid(), to.sid(), () -> to.repairReceived(host.sid(), body));
         } else if (effect instanceof Effect.SendDatagram send) {

@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,6 +68,14 @@ public final class SnapshotDecoder {
     public SnapshotDecoder(Source source, int lengthLimit) {
         this.source = source;
         this.lengthLimit = lengthLimit;
+    }
+
+    /** Feeds {@code chunk}, and passes the pieces that it completes to {@code pieces}. */
+    public void decode(Bytes chunk, Consumer<SnapshotPiece> pieces) {
+        feed(chunk);
+        for (SnapshotPiece piece = next(); piece != null; piece = next()) {
+            pieces.accept(piece);
+        }
     }
 
     /** Copies the next chunk of input. Call it after {@link #next()} has returned null. */

@@ -39,6 +39,20 @@ public final class SnapshotEncoder {
         }
     }
 
+    /** Returns the number of bytes that {@link #encodeForWire} appends. */
+    public static long sizeForWire(SnapshotPiece piece) {
+        if (piece instanceof SnapshotPiece.Nodes nodes) {
+            long bytes = 0;
+            for (NodeRecord node : nodes.nodes()) {
+                bytes += JuteWriter.sizeOf(node.path()) + JuteWriter.sizeOf(node.data()) + NodeRecord.FIXED_BYTES;
+            }
+            return bytes;
+        }
+        JuteWriter out = new JuteWriter();
+        encodeForWire(piece, out);
+        return out.length();
+    }
+
     /** Appends some znodes. */
     public static void encodeNodes(List<NodeRecord> nodes, JuteWriter out) {
         for (NodeRecord node : nodes) {

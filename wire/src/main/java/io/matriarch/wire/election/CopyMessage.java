@@ -3,9 +3,10 @@ package io.matriarch.wire.election;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.JuteReader;
 import io.matriarch.wire.JuteWriter;
-import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.Provenance;
 import io.matriarch.wire.Zxid;
+import io.matriarch.wire.disk.SnapshotEncoder;
+import io.matriarch.wire.disk.SnapshotPiece;
 import io.matriarch.wire.quorum.EnsembleSecret;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +35,7 @@ public sealed interface CopyMessage extends RepairMessage {
 
     /** Starts a copy, or requests its next piece. */
     record Request(long id, boolean isFirst) implements CopyMessage {
-        private static final int KIND = 0;
+        static final int KIND = 0;
 
         @Override
         public Bytes encode() {
@@ -49,12 +50,12 @@ public sealed interface CopyMessage extends RepairMessage {
      *
      * @param index counts the pieces of one attempt, from 0
      * @param header null except in the first piece
-     * @param snapshot the next bytes of the snapshot stream (ZAB-9)
+     * @param snapshot the next pieces of the snapshot, which are encoded as after SNAP (ZAB-9)
      * @param records the next transactions after the snapshot
      */
-    record Piece(long id, int index, @Nullable Header header, List<Bytes> snapshot, List<Bytes> records)
+    record Piece(long id, int index, @Nullable Header header, List<SnapshotPiece> snapshot, List<Bytes> records)
             implements CopyMessage {
-        private static final int KIND = 1;
+        static final int KIND = 1;
 
         @Override
         public boolean isResponse() {
@@ -68,30 +69,29 @@ public sealed interface CopyMessage extends RepairMessage {
             if (header != null) {
                 header.encode(out);
             }
-            out.reserveFor(2 * Integer.BYTES, snapshot);
-            RecordList.encode(snapshot, out);
+            long snapshotBytes = 0;
+            for (SnapshotPiece piece : snapshot) {
+                snapshotBytes += Integer.BYTES + SnapshotEncoder.sizeForWire(piece);
+            }
+            out.reserveFor(2 * Integer.BYTES + snapshotBytes, records);
+            out.writeInt(snapshot.size());
+            for (SnapshotPiece piece : snapshot) {
+                int at = out.length();
+                out.writeInt(0);
+                SnapshotEncoder.encodeForWire(piece, out);
+                out.setInt(at, out.length() - at - Integer.BYTES);
+            }
             RecordList.encode(records, out);
             if (header != null && header.secret.hasValue()) {
                 out.writeString(header.secret.text());
             }
             return out.toBytes();
         }
-
-        private static Piece decode(long id, JuteReader in) {
-            int index = in.readInt();
-            Header header = index == 0 ? Header.decode(in) : null;
-            List<Bytes> snapshot = RecordList.decode(in);
-            List<Bytes> records = RecordList.decode(in);
-            if (header != null && in.remaining() > 0) {
-                header = header.with(EnsembleSecret.decode(in.readBuffer()));
-            }
-            return new Piece(id, index, header, snapshot, records);
-        }
     }
 
     /** The response of a server that cannot start or continue the copy. */
     record Refusal(long id) implements CopyMessage {
-        private static final int KIND = 2;
+        static final int KIND = 2;
 
         @Override
         public boolean isResponse() {
@@ -118,7 +118,7 @@ public sealed interface CopyMessage extends RepairMessage {
             Provenance provenance,
             String configuration,
             EnsembleSecret secret) {
-        private Header with(EnsembleSecret other) {
+        Header with(EnsembleSecret other) {
             return new Header(currentEpoch, snapshotZxid, lastLogged, treeBytes, provenance, configuration, other);
         }
 
@@ -131,7 +131,7 @@ public sealed interface CopyMessage extends RepairMessage {
             out.writeString(configuration);
         }
 
-        private static Header decode(JuteReader in) {
+        static Header decode(JuteReader in) {
             return new Header(
                     in.readLong(),
                     new Zxid(in.readLong()),
@@ -149,17 +149,5 @@ public sealed interface CopyMessage extends RepairMessage {
         out.writeInt(kind);
         out.writeLong(id);
         return out;
-    }
-
-    /** Throws MalformedException if the message is incomplete or of an unknown kind. */
-    static CopyMessage decodeAfterMagic(JuteReader in) {
-        int kind = in.readInt();
-        long id = in.readLong();
-        return switch (kind) {
-            case Request.KIND -> new Request(id, in.readBoolean());
-            case Piece.KIND -> Piece.decode(id, in);
-            case Refusal.KIND -> new Refusal(id);
-            default -> throw new MalformedException("copy message of unknown kind " + kind);
-        };
     }
 }

@@ -3,7 +3,6 @@ package io.matriarch.wire.election;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.JuteReader;
 import io.matriarch.wire.JuteWriter;
-import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.disk.LogFormat;
 import java.util.List;
@@ -92,21 +91,5 @@ public sealed interface RepairMessage permits RepairMessage.Request, RepairMessa
     static boolean isOne(Bytes body) {
         int magic = body.length() < Integer.BYTES ? 0 : new JuteReader(body).readInt();
         return magic == REQUEST_MAGIC || magic == RESPONSE_MAGIC || magic == CopyMessage.MAGIC;
-    }
-
-    /**
-     * Decodes a frame for which {@link #isOne} holds.
-     *
-     * @throws MalformedException if it is incomplete
-     */
-    static RepairMessage decode(Bytes body) {
-        JuteReader in = new JuteReader(body);
-        int magic = in.readInt();
-        if (magic == CopyMessage.MAGIC) {
-            return CopyMessage.decodeAfterMagic(in);
-        }
-        Zxid before = new Zxid(in.readLong());
-        Zxid other = new Zxid(in.readLong());
-        return magic == REQUEST_MAGIC ? new Request(before, other) : new Response(before, other, RecordList.decode(in));
     }
 }

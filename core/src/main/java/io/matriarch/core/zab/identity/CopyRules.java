@@ -1,6 +1,7 @@
 package io.matriarch.core.zab.identity;
 
 import io.matriarch.wire.ServerId;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,9 +18,9 @@ final class CopyRules {
 
     /**
      * The voter with the newest history, if this server must wait and lacks that history; otherwise null. The history of a serving voter
-     * keeps growing, so it is copied only once.
+     * keeps growing, so it is copied only once. An {@code excluded} voter is no source, but its history can still supersede another.
      */
-    static @Nullable ServerId source(Situation situation) {
+    static @Nullable ServerId source(Situation situation, Set<ServerId> excluded) {
         VotingRules voting = new VotingRules(situation);
         Holding own = situation.own();
         if (!situation.state().isUnjoined()
@@ -34,6 +35,7 @@ final class CopyRules {
         for (ServerId voter : situation.membership().active().voters()) {
             PeerClaim claim = situation.peers().get(voter);
             if (claim != null
+                    && !excluded.contains(voter)
                     && claim.isCurrent()
                     && claim.givesCopies()
                     && (own.isBlank() || !claim.isSettled())

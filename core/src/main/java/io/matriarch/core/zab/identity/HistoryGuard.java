@@ -254,9 +254,9 @@ public final class HistoryGuard {
 
     // --- provisional copies ---
 
-    /** The voter whose history this server should copy now; null if there is none. */
-    public @Nullable ServerId copySource() {
-        return state.isUnjoined() && membership.isVoter() ? CopyRules.source(situation()) : null;
+    /** The voter, other than the {@code excluded} ones, whose history this server should copy now; null if there is none. */
+    public @Nullable ServerId copySource(Set<ServerId> excluded) {
+        return state.isUnjoined() && membership.isVoter() ? CopyRules.source(situation(), excluded) : null;
     }
 
     /** Whether this server can give a copy of its history now. */

@@ -12,9 +12,6 @@ import io.matriarch.wire.Bytes;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
-import io.matriarch.wire.disk.LogFormat;
-import io.matriarch.wire.disk.SnapshotDecoder;
-import io.matriarch.wire.disk.SnapshotPiece;
 import io.matriarch.wire.election.CopyMessage;
 import io.matriarch.wire.text.Sizes;
 import io.matriarch.wire.txn.Txn;
@@ -22,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A provisional copy that this server is receiving from another voter (ZAB-21). It keeps several requests in flight while its disk
- * keeps up. The history is unchanged until {@link #install}, which replaces it atomically with one snapshot.
+ * keeps up. The stored history is unchanged until {@link #install}, which replaces it atomically with one snapshot.
  */
 public final class IncomingCopy {
     private static final int MAX_BACKLOG = 16;
@@ -33,8 +30,6 @@ public final class IncomingCopy {
     private final CopyMessage.Header header;
     private final long id;
     private final @Nullable Configuration lastSeen;
-    private final SnapshotDecoder decoder =
-            new SnapshotDecoder(SnapshotDecoder.Source.WIRE, LogFormat.MAX_PAYLOAD_BYTES);
     private final IncomingTree incoming;
 
     private int requested = 1;
@@ -65,11 +60,15 @@ public final class IncomingCopy {
             throw new MalformedException("its history ends at " + end.zxid() + " in epoch " + end.epoch());
         } else if (!zab.guard().acceptsCopy(header.provenance(), end)) {
             throw new MalformedException("its history has changed");
-        } else if (header.treeBytes() >= history.memory().budget().usableBytes()
-                || !history.hasRoomFor(header.treeBytes())) {
+        } else if (header.treeBytes() >= history.memory().budget().usableBytes()) {
             throw new MalformedException("its tree of " + Sizes.memory(header.treeBytes())
                     + " does not fit into this server's heap; raise -Xmx");
         }
+    }
+
+    /** Whether the current tree must be released to make room for this copy (ZAB-R34). */
+    public boolean lacksRoom() {
+        return !history.hasRoomFor(header.treeBytes());
     }
 
     /** Loads a piece. Throws MalformedException if it does not continue the copy. */
@@ -77,12 +76,7 @@ public final class IncomingCopy {
         if (piece.index() != received++) {
             throw new MalformedException("its piece " + (received - 1) + " is missing");
         }
-        for (Bytes chunk : piece.snapshot()) {
-            decoder.feed(chunk);
-            for (SnapshotPiece next = decoder.next(); next != null; next = decoder.next()) {
-                incoming.accept(next);
-            }
-        }
+        piece.snapshot().forEach(incoming::accept);
         piece.records().forEach(this::apply);
         if (isReceived()) {
             incoming.completeFile();
@@ -93,7 +87,7 @@ public final class IncomingCopy {
     /** The file is written from the tree, so that it never holds only a part of the source's log (ZAB-R35). */
     private void apply(Bytes record) {
         Zxid zxid = Txn.decode(record).header().zxid();
-        if (!decoder.isDone() || !zxid.directlyFollows(incoming.zxid()) || zxid.isAfter(header.lastLogged())) {
+        if (incoming.tree() == null || !zxid.directlyFollows(incoming.zxid()) || zxid.isAfter(header.lastLogged())) {
             throw new MalformedException("its transaction " + zxid + " does not follow " + incoming.zxid());
         }
         incoming.apply(Proposal.decode(zxid, record));
@@ -115,7 +109,7 @@ public final class IncomingCopy {
 
     /** Whether the source has sent everything, so that the copy no longer depends on it. */
     public boolean isReceived() {
-        return decoder.isDone() && incoming.zxid().equals(header.lastLogged());
+        return incoming.tree() != null && incoming.zxid().equals(header.lastLogged());
     }
 
     /** Whether {@link #install} may be called. */
@@ -136,5 +130,6 @@ public final class IncomingCopy {
 
     public void abandon() {
         incoming.abandon();
+        history.reloadIfReleased(zab.out());
     }
 }

@@ -286,8 +286,6 @@ final class SynchronizationBuffer {
             incoming.abandon();
             incoming = null;
         }
-        if (history.isReleased() && !history.isReloading()) {
-            history.reload(out);
-        }
+        history.reloadIfReleased(out);
     }
 }

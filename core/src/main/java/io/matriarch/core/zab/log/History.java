@@ -383,6 +383,13 @@ public final class History {
         out.emit(new Effect.ReloadDatabase());
     }
 
+    /** Undoes a {@link #release} after the transfer of a new tree has failed. */
+    public void reloadIfReleased(EffectSink out) {
+        if (isReleased && !isReloading) {
+            reload(out);
+        }
+    }
+
     /** Replaces a history that has no znodes, or is a provisional copy, with a new database, which is then reloaded (ZAB-20). */
     public void discard(EffectSink out, boolean isCopy) {
         if (isReleased || !(isCopy || tree().isBare())) {

@@ -8,6 +8,7 @@ import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -27,7 +28,7 @@ interface ModelRules {
     }
 
     default @Nullable ServerId copySource(Situation situation) {
-        return CopyRules.source(situation);
+        return CopyRules.source(situation, Set.of());
     }
 
     default boolean isStoredCopy(DirectoryRecord record, EnsembleId id) {

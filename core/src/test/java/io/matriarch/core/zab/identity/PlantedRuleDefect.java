@@ -21,6 +21,7 @@ import io.matriarch.wire.Zxid;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -253,7 +254,7 @@ enum PlantedRuleDefect implements ModelRules {
             Property.WAITING_VOTER_HAS_DATA, Bounds.of(3, Start.USED, 0, 1).with(WIPE)) {
         @Override
         public @Nullable ServerId copySource(Situation s) {
-            return s.own().isCopy() ? null : CopyRules.source(s);
+            return s.own().isCopy() ? null : CopyRules.source(s, Set.of());
         }
     },
     COPY_IS_NOT_PASSED_ON(
