@@ -148,7 +148,7 @@ groups:
           summary: "A certificate on the {{ $labels.key }} port of {{ $labels.instance }} expires within 30 days or has expired;
             see its log"
 
-      # One alert for each client, whichever servers it is connected to.
+      # One alert for each client, whichever servers it is connected to. A scraper that may not see the subjects gets one for all.
       - alert: ZooKeeperClientCertificateExpiring
         expr: >-
           max by (cluster, job, namespace, kubernetes_namespace, app_kubernetes_io_instance, ensemble, subject) (
@@ -157,7 +157,8 @@ groups:
         for: 15m
         labels: {severity: warning}
         annotations:
-          summary: "The certificate of the client {{ $labels.subject }} expires soon or has expired; install a renewed one, and restart it"
+          summary: "The certificate of {{ with $labels.subject }}the client {{ . }}{{ else }}a client{{ end }} expires soon or has expired;
+            install a renewed one, and restart it"
 
       - alert: ZooKeeperTlsFailing
         expr: matriarch_tls_failing > 0
@@ -245,18 +246,24 @@ groups:
           summary: "{{ $labels.instance }} could not load its data after a restart; do not restart it, and check its disk"
 
       # The last 24 hours count, so that the alert also fires when the backup process or its host is gone.
+      # Release 0.3.0 has the labels host and directory instead of backup. Such a series stops counting once the backup is upgraded.
       - alert: ZooKeeperBackupStale
         expr: >-
-          time() - max by (cluster, job, namespace, kubernetes_namespace, ensemble, host, directory) (
-            last_over_time(matriarch_backup_current_timestamp_seconds[1d])
+          time() - topk by (cluster, job, namespace, kubernetes_namespace, ensemble, backup, host, directory) (1,
+            last_over_time(matriarch_backup_current_timestamp_seconds[1d]) unless (
+              (last_over_time(matriarch_backup_current_timestamp_seconds{backup=""}[1d]) unless matriarch_backup_current_timestamp_seconds)
+              and on (cluster, job, namespace, kubernetes_namespace, ensemble)
+              last_over_time(matriarch_backup_current_timestamp_seconds{backup!=""}[1d])
+            )
           )
-          > max by (cluster, job, namespace, kubernetes_namespace, ensemble, host, directory) (
+          > on (cluster, job, namespace, kubernetes_namespace, ensemble, backup, host, directory) group_left ()
+          max by (cluster, job, namespace, kubernetes_namespace, ensemble, backup, host, directory) (
             last_over_time(matriarch_backup_max_age_seconds[1d])
           )
         for: 2m
         labels: {severity: critical}
         annotations:
-          summary: "the backup in {{ $labels.host }}:{{ $labels.directory }} is {{ $value | humanizeDuration }} old; read its log"
+          summary: "the backup at {{ $labels.instance }} is {{ $value | humanizeDuration }} old; read its log"
 
       # A backup that has never worked has no age.
       - alert: ZooKeeperBackupNotReporting
