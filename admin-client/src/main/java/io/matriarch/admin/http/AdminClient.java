@@ -203,9 +203,9 @@ public final class AdminClient {
         if (reply.status() == 413) {
             return problem; // the fix depends on the limit, so the server names it
         } else if (reply.isDenied()) {
-            return "Access is denied. If no ACL restricts the data, run this command on the leader's host. Otherwise, use --auth with the superuser,"
-                    + " or with an identity that the ACL of / names with all permissions. " + IDENTITIES
-                    + ".\nThe leader responded with " + problem;
+            // After the reason, the server explains its HTTP headers, which users of a command do not write.
+            return problem.split("\\. ", 2)[0] + ". Use the superuser: --auth digest:FILE with the servers'"
+                    + " DigestAuthenticationProvider.superDigest, or its certificate over HTTPS. A SASL login does not count.";
         }
         return problem
                 + (problem.endsWith(".") ? " " : ". ")

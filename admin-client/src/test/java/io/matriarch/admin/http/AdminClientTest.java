@@ -1,7 +1,9 @@
 package io.matriarch.admin.http;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.admin.connection.Credentials;
 import io.matriarch.admin.connection.Network;
@@ -13,11 +15,23 @@ import java.net.URI;
 import java.util.List;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @VerifyTier
 class AdminClientTest {
+    @Test
+    void aDenialHasTheServersReason_andOnlyTheCommandsRemedy() {
+        String error = "Not authorized: the request came from 10.0.0.2. Send 'Authorization: digest USER:PASSWORD'.";
+        AdminClient.Reply reply =
+                new AdminClient.Reply(403, new JsonMapper().createObjectNode().put("error", error));
+
+        assertThat(AdminClient.explained(reply))
+                .containsSubsequence("HTTP 403", "10.0.0.2", "--auth")
+                .doesNotContain("Authorization");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"secret\nmore", "secret\n more", "secret\rmore"})
     void passwordWithALineBreak_isRejectedWithoutShowingIt(String password) throws IOException {
