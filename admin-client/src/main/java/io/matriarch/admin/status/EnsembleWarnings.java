@@ -63,6 +63,10 @@ public final class EnsembleWarnings {
             server.advisories().forEach(text -> servers.computeIfAbsent(text, none -> new ArrayList<>())
                     .add(server.name()));
         }
+        List<String> retired = new ProtectionSummary(ensemble).retired();
+        if (!retired.isEmpty()) {
+            servers.put(ProtectionSummary.RETIRED, retired);
+        }
         Configuration members = ensemble.configuration();
         QuorumGroups groups = members == null ? null : members.groups();
         if (members != null && groups != null && groups.groups().size() == 1) {

@@ -20,6 +20,13 @@ public final class ProtectionSummary {
     private static final String ZOOKEEPER = SessionPasswords.ZOOKEEPER;
     private static final String SECRET_FILE = "matriarch.session.secretFile";
 
+    /** The advice for {@link #retired} members. */
+    static final String RETIRED =
+            "the session secret is no longer used, so anyone can derive a session's password from its ID."
+                    + " Once no member runs ZooKeeper or an older release, put a new secret and the word zookeeper in "
+                    + SECRET_FILE
+                    + ", and do a rolling restart. Then remove that word, and do another (docs/reference/isolation.md)";
+
     private final Map<String, Protection> reported = new LinkedHashMap<>();
     private final List<String> zooKeepers = new ArrayList<>();
     private final List<String> older = new ArrayList<>();
@@ -97,6 +104,11 @@ public final class ProtectionSummary {
         return problems().stream()
                 .map(problem -> "the protection is incomplete: " + problem)
                 .toList();
+    }
+
+    /** Returns the members that have retired their secret. It is no fault, because a return to ZooKeeper requires that. */
+    List<String> retired() {
+        return isConfigured() ? List.of() : membersWhere(each -> each.secrets().size() > 1);
     }
 
     private List<String> problems() {

@@ -30,11 +30,12 @@ class ProtectionSummaryTest {
 
         assertThat(new ProtectionSummary(report).text()).isNull();
         assertThat(EnsembleWarnings.of(report, null)).isEmpty();
+        assertThat(EnsembleWarnings.advisories(report)).isEmpty();
         assertThat(json(report).isMissingNode()).isTrue();
     }
 
     @Test
-    void aGeneratedSecretCausesNoTextOrWarning_evenAfterAZooKeeperServerHasJoined() {
+    void aGeneratedSecretCausesNoWarning_andANoteOnceAZooKeeperServerHasEndedIt() {
         EnsembleReport fresh = ensemble(
                 protecting(FIRST, false, "own"),
                 protecting(following(2, ZXID), false, "own"),
@@ -48,6 +49,11 @@ class ProtectionSummaryTest {
             assertThat(new ProtectionSummary(report).text()).isNull();
             assertThat(EnsembleWarnings.of(report, null)).isEmpty();
         }
+        assertThat(EnsembleWarnings.advisories(fresh)).isEmpty();
+        assertThat(EnsembleWarnings.advisories(mixed))
+                .singleElement()
+                .asString()
+                .contains("server 2, server 3", "derive", "matriarch.session.secretFile", "rolling restart");
         assertThat(json(fresh).path("derivablePasswords").asBoolean(true)).isFalse();
         assertThat(json(fresh).path("summary").asText()).contains("cannot be derived");
     }
