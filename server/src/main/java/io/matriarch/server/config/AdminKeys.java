@@ -5,6 +5,7 @@ import io.matriarch.server.config.Key.Feature;
 import io.matriarch.server.internal.Internal;
 import io.matriarch.storage.TextFileDecoder;
 import io.matriarch.wire.election.HostPort;
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;
@@ -26,7 +27,8 @@ public final class AdminKeys {
 
     static final Key<Boolean> ADMIN_ENABLED = SECTION.boolOrDefault("admin.enableServer", true)
             .protectiveIf(false)
-            .doc("If false, the server does not open the admin port.");
+            .doc("If false, the server does not open the admin port. The default is false"
+                    + " [next to ZooKeeper 3.10](packages.md#defaults-of-newer-releases).");
     static final Key<Integer> ADMIN_PORT = SECTION.integerOrDefault(
                     "admin.serverPort", AdminSettings.DEFAULT_PORT, "", Section.MAX_PORT)
             .doc("The admin server listens on this port. 0 selects a free port.");
@@ -88,10 +90,12 @@ public final class AdminKeys {
                     "the admin port takes the client address from X-Forwarded-For",
                     "the admin port takes the client address from the connection");
 
+    private static final String JAR_SINCE_3_10 = "zookeeper-(3\\.\\d\\d|[4-9]\\.\\d+)\\..*jar";
+
     private AdminKeys() {}
 
     static AdminSettings admin(Settings settings, LocalMember own) {
-        if (!settings.get(ADMIN_ENABLED)) {
+        if (!settings.get(ADMIN_ENABLED) || wasClosedInZooKeeper(settings)) {
             return AdminSettings.NONE;
         }
         boolean isTls = settings.get(ADMIN_HTTPS) || settings.get(ADMIN_UNIFICATION);
@@ -109,6 +113,27 @@ public final class AdminKeys {
                 console(settings),
                 settings.get(FORWARDED_FOR),
                 settings.get(ADMIN_CLIENT_ACCESS));
+    }
+
+    /**
+     * Compat: ZooKeeper opens the port by default only before 3.10. Its configuration and data do not show the release, but the jar of the
+     * installation that contains zoo.cfg does.
+     */
+    private static boolean wasClosedInZooKeeper(Settings settings) {
+        if (settings.isGiven(ADMIN_ENABLED)) {
+            return false;
+        }
+        File lib = settings.file().toAbsolutePath().resolveSibling("../lib").toFile();
+        String[] jars = lib.list((directory, name) -> name.matches(JAR_SINCE_3_10));
+        if (jars == null || jars.length == 0) {
+            return false;
+        }
+        settings.warn(
+                ADMIN_ENABLED,
+                "the admin port stays closed, as with " + new File(lib, jars[0])
+                        + "; before you remove that jar or move this"
+                        + " file, set admin.enableServer=false, or true to open the port");
+        return true;
     }
 
     private static AdminSettings.Console console(Settings settings) {

@@ -133,8 +133,9 @@ final class ConfigReader {
         readZnodesAndAccess(own.id(), clientTls != null);
         EnsembleKeys.checkReconfig(settings, membership, file.getParent());
         builder.observers(ObserverKeys.observers(settings));
-        builder.admin(AdminKeys.admin(settings, own));
-        MetricsKeys.read(settings, own, builder);
+        AdminSettings admin = AdminKeys.admin(settings, own);
+        builder.admin(admin);
+        MetricsKeys.read(settings, own, admin.isEnabled(), builder);
         builder.floods(ThrottlingKeys.floods(settings));
         AuditKeys.checkLogger(settings);
         builder.leadership(new LeadershipSettings(

@@ -68,7 +68,7 @@ public final class MetricsKeys {
 
     private MetricsKeys() {}
 
-    static void read(Settings settings, LocalMember own, ServerConfig.Builder builder) {
+    static void read(Settings settings, LocalMember own, boolean hasAdminPort, ServerConfig.Builder builder) {
         String provider = settings.get(METRICS_PROVIDER);
         boolean isPrometheus = provider.equals(PACKAGE + "prometheus.PrometheusMetricsProvider");
         if (!isPrometheus && !provider.isEmpty() && !provider.startsWith(PACKAGE + "impl.")) {
@@ -85,7 +85,7 @@ public final class MetricsKeys {
 
         String host = HttpAddresses.host(settings, METRICS_ADDRESS, own);
         List<MetricsPort> ports = isPrometheus ? ports(settings, host) : List.of();
-        if (MetricsPort.requireTls(ports) && !settings.isGiven(AdminKeys.ADMIN_ENABLED)) {
+        if (MetricsPort.requireTls(ports) && hasAdminPort && !settings.isGiven(AdminKeys.ADMIN_ENABLED)) {
             settings.warn(
                     HTTPS_PORT,
                     "the admin port is open by default, unlike in ZooKeeper 3.10, and its command monitor shows metrics"
