@@ -34,7 +34,8 @@ import picocli.CommandLine.Spec;
                     + " each -D option in JVMFLAGS. It tests the data, the heap and the volume against the"
                     + " limits that ZooKeeper lacks. It opens no port and"
                     + " changes no file, so it is safe while a server is running. Exit code: 0 if a server would"
-                    + " start, otherwise the code that the server would exit with.%n"
+                    + " start, otherwise the code that the server would exit with. A certificate that the servers would"
+                    + " reject gives 2.%n"
         },
         footerHeading = "%nExamples:%n",
         footer = {

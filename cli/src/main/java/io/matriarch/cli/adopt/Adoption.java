@@ -177,6 +177,7 @@ record Adoption(
                         check.obstacles(),
                         check.findings(Status.EXCEEDED))
                 .flatMap(List::stream)
+                .distinct()
                 .toList();
     }
 
@@ -184,6 +185,7 @@ record Adoption(
     List<String> differences() {
         List<String> differences = new ArrayList<>(releaseDifferences());
         differences.addAll(check.findings(Status.WARNING));
+        differences.addAll(check.narrowedPorts());
         differences.addAll(check.dataWarnings());
         differences.addAll(check.load().errors());
         for (String job : around.cronJobs()) {

@@ -42,7 +42,7 @@ public final class CheckJson {
     /** Adds all fields of {@code check} to {@code root}. */
     public static void write(ObjectNode root, ServerCheck check) {
         root.put("file", check.config().file().toString());
-        root.put("starts", check.exitCode() == 0);
+        root.put("starts", check.startExitCode() == 0);
         root.put("exitCode", check.exitCode());
         strings(root.putArray("problems"), check.obstacles());
         DryStart start = check.start();

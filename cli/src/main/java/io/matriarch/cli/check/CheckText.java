@@ -56,7 +56,7 @@ public final class CheckText {
 
     private void headline(ServerCheck check) {
         Path file = check.config().file();
-        int exitCode = check.exitCode();
+        int exitCode = check.startExitCode();
         if (exitCode != 0) {
             wrapped("", "The server would not start with " + file + ". It would exit with code " + exitCode + ".");
             return;
@@ -67,7 +67,9 @@ public final class CheckText {
                 : "server " + config.self() + " of an ensemble of "
                         + config.members().size();
         wrapped("", "The server would start with " + file + ": " + who + ".");
-        if (!check.findings(Status.EXCEEDED).isEmpty()) {
+        if (!check.rejectedCertificates().isEmpty()) {
+            wrapped("", "A certificate would keep a server out of the ensemble. See the errors.");
+        } else if (!check.findings(Status.EXCEEDED).isEmpty()) {
             wrapped("", "It would reject work that ZooKeeper accepts. See the warnings.");
         }
     }
@@ -76,13 +78,12 @@ public final class CheckText {
         DryStart start = check.start();
 
         List<ConfigLine> refused = check.settings(Effect.REFUSED);
-        if (!refused.isEmpty()
-                || !check.config().problems().isEmpty()
-                || !check.startErrors().isEmpty()) {
+        if (!check.obstacles().isEmpty()) {
             title("Errors:");
             refused.forEach(this::finding);
             check.config().problems().forEach(this::sentence);
             check.startErrors().forEach(this::sentence);
+            check.rejectedCertificates().forEach(this::sentence);
         }
         List<ConfigLine> doubtful = check.settings(Effect.DOUBTFUL);
         List<String> notices = start == null ? List.of() : start.notices();
@@ -106,6 +107,7 @@ public final class CheckText {
         }
         title("Ports:");
         check.ports().forEach(port -> beside(port.address(), port.purpose()));
+        check.narrowedPorts().forEach(this::sentence);
         title("Data:");
         beside("snapshots", versioned(config.dataDir()));
         beside("transaction logs", versioned(config.dataLogDir()));

@@ -10,6 +10,7 @@ import io.matriarch.server.config.ClientTlsSettings;
 import io.matriarch.server.config.ConfigCheck;
 import io.matriarch.server.config.ConfigLine;
 import io.matriarch.server.config.ConfigLine.Effect;
+import io.matriarch.server.config.HttpAddresses;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.MetricsPort;
 import io.matriarch.server.config.Restriction;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -150,9 +152,13 @@ public record ServerCheck(
 
     /** Returns the details of the results with this status, each followed by the ID of its restriction. */
     public List<String> findings(Status status) {
+        return findings(status, restriction -> true);
+    }
+
+    private List<String> findings(Status status, Predicate<Restriction> filter) {
         List<String> findings = new ArrayList<>();
         limits.forEach((restriction, result) -> {
-            if (result.status() == status) {
+            if (result.status() == status && filter.test(restriction)) {
                 result.details().forEach(detail -> findings.add(detail + " [" + restriction.id() + "]"));
             }
         });
@@ -168,24 +174,35 @@ public record ServerCheck(
                 .toList();
     }
 
-    /** Returns the exit code with which startup would fail, or 0 if it would succeed. */
+    /** Returns the certificates that would keep this server or another out of the ensemble, although it starts. */
+    List<String> rejectedCertificates() {
+        return findings(Status.EXCEEDED, Restriction.CERTIFICATE_HOST::equals);
+    }
+
+    /** Returns the exit code of the check: that of a failed startup, or 0 if the server would start and no certificate is rejected. */
     public int exitCode() {
+        return startExitCode() == 0 && !rejectedCertificates().isEmpty() ? StopReason.EXIT_INVALID : startExitCode();
+    }
+
+    /** Returns the exit code with which startup would fail, or 0 if it would succeed. */
+    int startExitCode() {
         int exitCode = start == null || config.exitCode() != 0 ? config.exitCode() : start.exitCode();
         return exitCode == 0 && !startErrors().isEmpty() ? StopReason.EXIT_STORAGE : exitCode;
     }
 
-    /** Returns every error that prevents startup, with its file and line if it has one. */
+    /** Returns every error that fails the check, with its file and line if it has one. */
     public List<String> obstacles() {
         List<String> obstacles = new ArrayList<>(config.problems());
         settings(Effect.REFUSED).forEach(line -> obstacles.add(placeOf(line) + line.key() + ": " + line.meaning()));
         obstacles.addAll(startErrors());
+        obstacles.addAll(rejectedCertificates());
         return obstacles;
     }
 
     /** Returns the warnings that belong to no line of the configuration. */
     public List<String> warnings() {
         return Stream.of(
-                        findings(Status.EXCEEDED),
+                        findings(Status.EXCEEDED, restriction -> restriction != Restriction.CERTIFICATE_HOST),
                         findings(Status.WARNING),
                         dataWarnings,
                         load.errors(),
@@ -240,6 +257,11 @@ public record ServerCheck(
             }
         }
         return ports;
+    }
+
+    /** Returns a sentence for each HTTP port that listens on fewer addresses than ZooKeeper's would. */
+    public List<String> narrowedPorts() {
+        return config.config().map(HttpAddresses::narrowed).orElse(List.of());
     }
 
     private static String bound(ServerConfig config, HostPort address) {

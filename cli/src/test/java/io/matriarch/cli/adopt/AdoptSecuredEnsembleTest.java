@@ -35,17 +35,20 @@ class AdoptSecuredEnsembleTest {
     }
 
     @Test
-    void certificateForAnotherHost_blocksTheMigrationAndWarnsInCheck() throws IOException {
+    void certificateForAnotherHost_blocksTheMigrationAndFailsTheCheck() throws IOException {
         Path zooCfg = configure("127.0.0.9", "zk2.invalid", "sslQuorum=true\nssl.quorum.allowReverseDnsLookup=false");
         assertThat(adopt()).isEqualTo(1);
         assertThat(said().split("Found:")[0])
-                .contains("127.0.0.9", "zk1.invalid", "keys.p12", "ssl.quorum.hostnameVerification=false");
+                .containsOnlyOnce("not for 127.0.0.9")
+                .contains("zk1.invalid", "keys.p12", "ssl.quorum.hostnameVerification=false");
 
         out.getBuffer().setLength(0);
         ServerCheck check = ServerCheck.of(zooCfg);
         new CheckText(new PrintWriter(out)).print(check);
-        assertThat(check.exitCode()).isZero();
-        assertThat(said().split("In effect:")[0]).contains("Warnings:", "certificate", "127.0.0.9");
+        assertThat(check.exitCode()).isEqualTo(2);
+        assertThat(said().split("In effect:")[0])
+                .containsSubsequence("would start", "Errors:", "certificate")
+                .containsOnlyOnce("not for 127.0.0.9");
         assertThat(CheckJson.of(check)).contains("ssl.quorum.hostnameVerification=false");
     }
 
@@ -63,7 +66,8 @@ class AdoptSecuredEnsembleTest {
     })
     void hostsOfTheServerLines_areComparedWithTheStores(
             String own, String other, String lines, int exit, boolean isReported) throws IOException {
-        configure(own, other, lines.replace(';', '\n'));
+        Path zooCfg = configure(own, other, lines.replace(';', '\n'));
+        assertThat(ServerCheck.of(zooCfg).exitCode()).isEqualTo(exit == 0 ? 0 : 2);
         assertThat(adopt()).as(said()).isEqualTo(exit);
         assertThat(said().contains("subject alternative name")).as(said()).isEqualTo(isReported);
     }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.matriarch.cli.check.CheckText;
+import io.matriarch.cli.check.ServerCheck;
 import io.matriarch.cli.ensemble.QuorumStores;
 import io.matriarch.harness.process.ProcessCommand;
 import io.matriarch.junit.VerifyTier;
@@ -12,6 +14,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,6 +72,43 @@ class ReleaseDefaultsTest {
         }
         assertThat(report.path("check").path("ports").toString().contains(":8080"))
                 .isEqualTo(!isFrom310);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "3.9.5,  '',                       true",
+        "3.10.0, '',                       false",
+        "3.10.0, admin.serverPort=8081,    false",
+        "4.0.0,  '',                       false",
+        "3.10.0, admin.enableServer=true,  true"
+    })
+    void withoutAdopt_theAdminPortStaysClosedNextToAReleaseThatHadItClosed(String release, String line, boolean isOpen)
+            throws IOException {
+        install(release);
+        Files.writeString(zooCfg, "\n" + line, StandardOpenOption.APPEND);
+
+        ServerCheck check = ServerCheck.of(zooCfg);
+
+        assertThat(check.config().config().orElseThrow().admin().isEnabled()).isEqualTo(isOpen);
+        assertThat(check.warnings().toString().contains(NO_ADMIN_PORT)).isEqualTo(!isOpen);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'',                                                      false",
+        "clientPortAddress=127.0.0.2,                             true",
+        "clientPortAddress=127.0.0.2;admin.serverAddress=0.0.0.0, false",
+        "clientPortAddress=127.0.0.2;admin.enableServer=false,    false"
+    })
+    void aNarrowerAdminAddressIsPredicted(String lines, boolean isNarrower) throws Exception {
+        install("3.9.5");
+        Files.writeString(zooCfg, "\n" + lines.replace(';', '\n'), StandardOpenOption.APPEND);
+        StringWriter check = new StringWriter();
+        new CheckText(new PrintWriter(check)).printSummary(ServerCheck.of(zooCfg));
+
+        for (String text : List.of(adopt("zk").path("differences").toString(), check.toString())) {
+            assertThat(text.contains("admin.serverAddress=0.0.0.0")).as(text).isEqualTo(isNarrower);
+        }
     }
 
     @Test
