@@ -84,8 +84,7 @@ public final class Restore {
                 SourceConfig.clientAddresses(settings.from(), false));
         keepIsolation(archive, point, tree, false);
         long epoch = newEpoch(archive, highestEpoch(archive, tree), database.epoch());
-        // Later owners are not in the tree, so there is always a wait. The servers extend it to their
-        // maxSessionTimeout.
+        // Later owners are not in the tree, so there is always a wait. The servers extend it to maxSessionTimeout.
         int waitMillis = database.skipsWait() ? 0 : Math.max(1, LeaseWait.requiredMillis(tree));
         RestoredTree.expireSessions(tree);
         LeaseWait.begin(tree, waitMillis);

@@ -262,7 +262,7 @@ class RecoverCommandTest {
                         site.recover(1, "--servers", site.address(4)), "Cannot compare server 4", "did not respond");
 
                 assertThat(assertSucceeds(site.recover(4, site.zooCfg(1))).text())
-                        .contains("waits 40000 ms");
+                        .contains("waits 60000 ms");
                 assertThat(assertSucceeds(site.recover(4, site.zooCfg(1), "--yes", "--no-wait"))
                                 .text())
                         .doesNotContain("Waiting");
