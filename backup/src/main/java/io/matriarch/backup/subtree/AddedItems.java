@@ -3,8 +3,10 @@ package io.matriarch.backup.subtree;
 import io.matriarch.wire.ZnodePath;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.zookeeper.data.Stat;
 
 /**
@@ -23,8 +25,11 @@ final class AddedItems {
         request.stream()
                 .filter(Change::addsItem)
                 .forEach(item -> counters.merge(ZnodePath.parentOrRoot(item.path()), 1L, Long::sum));
-        if (!counters.isEmpty()) {
-            live.stats(List.copyOf(counters.keySet()))
+        // The counter of a parent that the request creates or replaces starts at 0.
+        Set<String> existing = new HashSet<>(counters.keySet());
+        request.forEach(change -> existing.remove(change.path()));
+        if (!existing.isEmpty()) {
+            live.stats(List.copyOf(existing))
                     .forEach((parent, stat) -> counters.merge(parent, LiveZnode.nextSequence(stat), Long::sum));
         }
     }
