@@ -104,16 +104,12 @@ public final class MisplacedData {
     /** @param parent the value of the setting with which a server uses {@code outer} */
     private StartupException twoDatabases(Path outer, Path parent) {
         Path inner = outer.resolve(VERSIONED);
+        String kind = isForLogs ? "log" : "snapshot";
         return new StartupException(
-                "both " + outer + " and " + inner + " have " + (isForLogs ? "transaction logs" : "snapshots") + ", and "
-                        + key
-                        + " selects only " + versioned + ". Compare them with 'matriarch "
-                        + (isForLogs ? "log" : "snapshot")
-                        + " --summary FILE'. To keep the outer one, move " + inner + " elsewhere and use " + key + "="
-                        + parent
-                        + ". To keep the inner one, move the files that are directly in " + outer
-                        + " elsewhere and use " + key
-                        + "=" + outer,
+                ("both %1$s and %2$s have %3$ss, and the server would ignore one of them. Compare them with 'matriarch %3$s --summary"
+                                + " FILE'. To keep the first, move %2$s elsewhere and use %4$s=%5$s. To keep the second, move the"
+                                + " files that are directly in %1$s elsewhere and use %4$s=%1$s")
+                        .formatted(outer, inner, kind, key, parent),
                 StopReason.EXIT_DATA_DIRECTORY);
     }
 
