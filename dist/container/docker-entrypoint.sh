@@ -125,6 +125,7 @@ log_directory() {
 }
 # Whether ZooKeeper has run on the data directory, and its log directory is gone. The server detects the loss of a log that it has used.
 has_lost_log() {
+    [[ ${ZOO_CFG_EXTRA:-} != *dataLogDir=* ]] || return 1
     [ -f "$myid" ] && [ -n "$(find "$ZOO_DATA_DIR/version-2/" -maxdepth 1 -name 'snapshot.*' 2> /dev/null)" ] &&
         [ ! -e "$ZOO_DATA_DIR/matriarch.lock" ] && [ ! -d "$ZOO_DATA_LOG_DIR/version-2" ] && ! has_log "$ZOO_DATA_DIR"
 }
