@@ -53,11 +53,12 @@
 {{- end }}
 {{- range $place, $text := $texts }}
 {{- with regexFind $key (trimPrefix "-D" $text) }}
-{{- $fix := printf "set a variable NAME from it with extraEnv and valueFrom, and put -D%s=$(NAME) in jvmOptions" (eq $place "config" | ternary (print "zookeeper." .) .) }}
+{{- $property := eq $place "config" | ternary (print "zookeeper." .) . }}
+{{- $fix := printf "set a variable NAME from it with extraEnv and valueFrom, and put -D%s=$(NAME) in jvmOptions" $property }}
 {{- if hasSuffix "Store.password" . }}
 {{- $fix = printf "mount it with extraVolumes and extraVolumeMounts, and set %sPath=FILE instead" . }}
 {{- end }}
-{{- fail (printf "%s sets %s, which everyone who may read pods could read: keep the value in a secret, %s" $place . $fix) }}
+{{- fail (printf "%s sets %s, which would be visible to everyone who may read pods: keep the value in a secret, %s" $place . $fix) }}
 {{- end }}
 {{- end }}
 {{- end }}

@@ -2,8 +2,14 @@
 
 import signal
 
-from api import WORK, wait_for
+from api import NAMESPACE, WORK, call, wait_for
 from release import SERVERS, ReleaseTest, settle, sh, upgrade
+
+
+def is_outdated(ordinal):
+    """Whether may-stop has marked the volume."""
+    claim = call("GET", f"{NAMESPACE}/persistentvolumeclaims/data-zk-{ordinal}")
+    return (WORK / "volumes" / claim["metadata"]["uid"] / "joining").exists()
 
 
 class QuorumTest(ReleaseTest):
@@ -33,6 +39,11 @@ class QuorumTest(ReleaseTest):
         self.make_leader(3)
         upgrade("replicas=3")
         settle()
+        self.assertTrue(is_outdated(3))
+        self.assertFalse(is_outdated(2))
+        upgrade("replicas=4")
+        settle()
+        self.assertFalse(is_outdated(3))
 
     def test_scale_from_one_to_three_and_back(self):
         self.install("replicas=1,founders=1")
@@ -40,6 +51,7 @@ class QuorumTest(ReleaseTest):
         for replicas in (2, 3, 2, 1):
             upgrade(f"replicas={replicas}")
             settle()
+        self.assertTrue(is_outdated(2))
 
     def test_rollback_that_removes_two_servers(self):
         self.install()
@@ -49,6 +61,7 @@ class QuorumTest(ReleaseTest):
         self.make_leader(4)
         sh("helm rollback zk 1")
         settle()
+        self.assertTrue(is_outdated(3) or is_outdated(4))
 
     def test_delete_all_pods_at_once(self):
         self.install()
