@@ -185,6 +185,7 @@ final class IntegrityChecks {
                 dispute.undecided(),
                 guard.foreign(),
                 zab.history().isTrusted() && !(ballot instanceof Ballot.Free),
+                guard.isAdded(),
                 guard.holdsCopy(),
                 ballot instanceof Ballot.Withheld withheld ? withheld.awaited() : List.of(),
                 leader == null ? List.of() : leader.uncountedVoters());

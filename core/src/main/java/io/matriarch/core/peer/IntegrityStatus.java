@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param disputedZxid the transaction whose digest the server disputes; null if there is no open dispute
  * @param foreignPeers the members that belong to another ensemble, with its ID
  * @param isEmptyMember whether this server has no data of its own, and may be a former member that has lost its disk
+ * @param isAdded whether this server has no data because it is being added to the voters
  * @param holdsCopy whether this server holds a provisional copy of another voter's data
  * @param awaitedVoters the voters that this empty server must hear from before it votes (ZAB-21)
  * @param uncountedVoters the empty voters that this elected server does not count until the other voters have connected (ZAB-21)
@@ -26,6 +27,7 @@ public record IntegrityStatus(
         @Nullable Zxid disputedZxid,
         SortedMap<ServerId, EnsembleId> foreignPeers,
         boolean isEmptyMember,
+        boolean isAdded,
         boolean holdsCopy,
         List<ServerId> awaitedVoters,
         List<ServerId> uncountedVoters) {

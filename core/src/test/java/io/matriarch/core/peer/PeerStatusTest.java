@@ -72,9 +72,10 @@ class PeerStatusTest {
         EnsembleId id = new EnsembleId(7);
         TreeMap<ServerId, EnsembleId> none = new TreeMap<>();
         TreeMap<ServerId, EnsembleId> foreign = new TreeMap<>(Map.of(new ServerId(2), new EnsembleId(9)));
-        assertThat(new IntegrityStatus(id, null, null, none, false, false, List.of(), List.of()).warnings())
+        assertThat(new IntegrityStatus(id, null, null, none, false, false, false, List.of(), List.of()).warnings())
                 .isEmpty();
-        assertThat(new IntegrityStatus(id, "log.1 is damaged", z(1, 5), foreign, false, false, List.of(), List.of())
+        assertThat(new IntegrityStatus(
+                                id, "log.1 is damaged", z(1, 5), foreign, false, false, false, List.of(), List.of())
                         .warnings())
                 .satisfiesExactly(
                         warning -> assertThat(warning).contains("log.1 is damaged"),

@@ -86,6 +86,16 @@ class RecordedVoterTest {
                 .endsWith("LOOKING (1, (1,9), 1)");
     }
 
+    @ParameterizedTest
+    @CsvSource({"3, false", "5, true"})
+    void anEmptyVoterIsAddedOnlyIfTheLastLeaderDidNotCountIt(int sid, boolean isAdded) {
+        IntegrityStatus status =
+                hears(new PeerFixture(sid, 5), 1, ALL, LAST).status().integrity();
+
+        assertThat(status.isEmptyMember()).isTrue();
+        assertThat(status.isAdded()).isEqualTo(isAdded);
+    }
+
     @Test
     void oneOfTwoFormerVotersHasEveryWrite() {
         assertThat(hears(new PeerFixture(3, 3), 1, ensembleOf(2, 1, 2), LAST).toldTo(1))

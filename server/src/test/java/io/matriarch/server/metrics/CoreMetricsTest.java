@@ -85,7 +85,8 @@ class CoreMetricsTest {
                 Configuration.standalone(self),
                 7,
                 new ClientStats(1, 1, 390, 483, 0, 2.685712, 86, ThrottleFigures.NONE),
-                new IntegrityStatus(EnsembleId.NONE, null, null, new TreeMap<>(), false, false, List.of(), List.of()),
+                new IntegrityStatus(
+                        EnsembleId.NONE, null, null, new TreeMap<>(), false, false, false, List.of(), List.of()),
                 KeeperStatus.DISABLED);
         StatusSnapshot status = StatusSnapshot.of(core, 8, new Sizes());
         return new Readings(CoreMetrics.infoFields(status), CoreMetrics.families(status, null), List.of(), false)

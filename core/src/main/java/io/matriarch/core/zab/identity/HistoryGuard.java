@@ -198,6 +198,12 @@ public final class HistoryGuard {
         return state.isUnjoined() && membership.isVoter() ? verdict().ballot() : new Ballot.Free();
     }
 
+    /** Whether this empty server became a voter after the last leader was established, so that no write depends on it. */
+    public boolean isAdded() {
+        VotingRules voting = new VotingRules(situation());
+        return state.isUnjoined() && voting.isAdded() && !voting.hasLostDisk();
+    }
+
     /** Whether the last notification of {@code peer} must not count. */
     public boolean ignores(ServerId peer) {
         return verdict().ignored().contains(peer);

@@ -1,5 +1,6 @@
 package io.matriarch.server.internal.host;
 
+import io.matriarch.core.peer.IntegrityStatus;
 import io.matriarch.core.peer.PeerStatus;
 import io.matriarch.core.port.TraceEvent;
 import io.netty.channel.EventLoop;
@@ -34,7 +35,9 @@ final class RuokDelay {
             if (status.isStandalone() || status.currentEpoch() > 0) {
                 return DONE;
             }
-            boolean hasSource = status.leader() != null || status.integrity().isEmptyMember();
+            // The members may list an added server only after the rollout that waits for this response.
+            IntegrityStatus integrity = status.integrity();
+            boolean hasSource = status.leader() != null || (integrity.isEmptyMember() && !integrity.isAdded());
             return hasSource || isResolvingMembers ? FETCHING : IDLE;
         }
     }
