@@ -77,12 +77,11 @@ class BrokenZabTest {
                 .isCaught(Defect.skips("zab.leader.LeaderLease.renew"));
     }
 
-    /** The leader counts on it for longer. */
     @Test
-    void aFollowerThatLeavesBeforeItsPatienceIsOverIsCaught() {
+    void aFollowerThatDoesNotWaitAfterARestartOrAResetIsCaught() {
         DefectAssertions.in(Focus.DEPOSED_LEADERS)
                 .by(Invariant.ONE_LEADER_ANSWERS)
-                .isCaught(Defect.changes("zab.learner.LeaderTimeout.boundNanos", LearnerDefects.LeavesEarly.class));
+                .isCaught(Defect.skips("zab.role.LeasePromise.giveTo"));
     }
 
     /** A bound of two heartbeats, where all are slow at times. */

@@ -72,6 +72,9 @@ final class Following implements Role {
         }
         zab.gate().forgetPromises();
         learner.leave(reason);
+        if (learner.successor() != null && !leader().equals(learner.successor())) {
+            zab.promise().release(leader());
+        }
         if (learner.isHandedOver()) {
             zab.clientService().handOver(zab.now(), reason);
         } else {

@@ -140,6 +140,8 @@ public final class Peer {
             if (event instanceof Event.QuorumPortChecked checked) {
                 election.quorumPortChecked(zab.now(), checked.problem()); // must be known before the first vote
             }
+            zab.promise().giveTo(zab.verifier().voters()); // an earlier process may have followed any of them
+            zab.promise().release(zab.self());
             integrity.start();
             roles.start();
         }
@@ -202,6 +204,7 @@ public final class Peer {
             roleDeadline = Math.min(roleDeadline, integrity.repair().deadlineNanos());
         }
         roleDeadline = Math.min(roleDeadline, integrity.dispute().driftDeadlineNanos());
+        roleDeadline = Math.min(roleDeadline, zab.promise().deadlineNanos());
         if (stopDelay != null) {
             roleDeadline = Math.min(roleDeadline, stopDelay.deadlineNanos());
         }
@@ -373,6 +376,7 @@ public final class Peer {
 
         @Override
         public void on(Event.TimePassed event) {
+            zab.promise().advance();
             role().zabRole().timePassed(zab.now());
             role().timePassed(zab.now());
             preparation.timePassed(zab.now());
@@ -385,6 +389,7 @@ public final class Peer {
         @Override
         public void on(Event.NotificationReceived event) {
             if (!event.from().equals(zab.self())) {
+                zab.promise().notified(event.from(), event.notification());
                 integrity.heard(event.from(), event.notification());
                 roles.reconsiderVote();
                 long before = zab.membership().committed().version();
@@ -415,6 +420,7 @@ public final class Peer {
 
         @Override
         public void on(Event.PeerRefused event) {
+            zab.promise().release(event.peer());
             role().refused(zab.now(), event.peer());
         }
 

@@ -107,6 +107,7 @@ final class RoleChanges {
         }
         requireAbleToJoin(next);
         role.leave(reason);
+        zab.promise().roleEnded();
         if ((role instanceof Leading || role instanceof Following) && zab.gate().hasPromises()) {
             throw new IllegalStateException("server " + zab.self() + " left " + from + " with an ACK still pending");
         }

@@ -58,6 +58,7 @@ public final class ServerChecks {
     private final LeaderConnectChecks approach;
     private final LookingChecks attempt;
 
+    private boolean isZooKeeper;
     private boolean isDiskNew;
 
     /** Whether the disk marks its history as a provisional copy, so that it still counts as new. */
@@ -120,7 +121,7 @@ public final class ServerChecks {
     // --- lifecycle ---------------------------------------------------------------------------------------------------
 
     /** Resets the checks before a process starts. */
-    public void restarted() {
+    public void restarted(boolean startsZooKeeper) {
         wire.restarted();
         votes.restarted();
         local.restarted();
@@ -128,6 +129,7 @@ public final class ServerChecks {
         database.restarted();
         approach.restarted();
         attempt.ended();
+        isZooKeeper = startsZooKeeper;
         leftLeader();
         staleLeaders.ended(sid);
         isServing = false;
@@ -223,6 +225,9 @@ public final class ServerChecks {
     }
 
     private void leftLeader() {
+        if (!isZooKeeper) {
+            return;
+        }
         staleLeaders.left(servedEpoch);
         staleLeaders.left(epochs.current());
         staleLeaders.left(epochs.accepted());

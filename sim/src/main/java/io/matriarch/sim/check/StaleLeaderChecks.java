@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Checks that a leader answers no read once another leader is established, also after it has stepped down (ZAB-R41). A follower that
- * crashes or loses its connection cannot keep its promise to wait, which excuses reads for three quarters of the maximum heartbeat timeout.
+ * Checks that a leader answers no read once another leader is established, also after it has stepped down (ZAB-R41). A ZooKeeper
+ * follower that restarts or loses its connection does not wait, which excuses reads for three quarters of the maximum heartbeat timeout.
  */
 final class StaleLeaderChecks {
     private final Map<Integer, Tenure> tenures = new TreeMap<>();
@@ -45,7 +45,7 @@ final class StaleLeaderChecks {
         tenures.remove(sid);
     }
 
-    /** Records that a follower left this epoch's leader for a reason other than a timeout. */
+    /** Records that a ZooKeeper follower left this epoch's leader for a reason other than a timeout. */
     void left(long epoch) {
         tenures.values().stream()
                 .filter(tenure -> tenure.epochs.contains(epoch))

@@ -157,6 +157,14 @@ public final class Stream {
         }
     }
 
+    /** Resets {@code side} at once, as a proxy or a firewall next to it can. A partition hides that from the other side. */
+    void resetAt(int side) {
+        if (sides[side].isOpen && sides[side].end != null) {
+            crash(side);
+            finished(sides[side], "connection reset");
+        }
+    }
+
     /** Resumes or breaks a stalled stream if it is no longer blocked. */
     void healed(double breakProbability) {
         if (!wasHeldBack || stalls(0) || stalls(1)) {

@@ -136,6 +136,16 @@ public final class VirtualNetwork {
         }
     }
 
+    /** Resets the streams that {@code from} has opened to {@code to}. Only {@code from} notices that during a partition. */
+    public void resetDialed(int from, int to) {
+        for (Stream stream : List.copyOf(streams)) {
+            if (stream.node(0) == from && stream.node(1) == to) {
+                stream.resetAt(0);
+                forgetIfOver(stream);
+            }
+        }
+    }
+
     void forgetIfOver(Stream stream) {
         if (stream.isOver()) {
             streams.remove(stream);

@@ -64,7 +64,7 @@ public enum Fault {
     CUT_TRUNCATION,
     /** An election port receives malformed frames and notifications from non-members. */
     STRANGERS,
-    /** The leader is partitioned with read-only clients. Its followers restart, so they do not wait for the heartbeat timeout. */
+    /** The leader is partitioned with read-only clients. Its followers restart or lose their connections, and it does not notice. */
     FORSAKEN_LEADER,
     /** The quorum port of an otherwise healthy server is unreachable for some or all peers, or cannot be bound. */
     QUORUM_PORT,

@@ -57,7 +57,7 @@ final class HostChecks {
     void restarted() {
         wasServing = false;
         roleBefore = PeerState.LOOKING;
-        checks.restarted();
+        checks.restarted(!host.isMatriarch());
         earlyVotes.restarted();
         linksInSnapshot.clear();
     }

@@ -396,9 +396,14 @@ final class RandomFaultInjector {
         world.clients().forEach(client -> (client.isReader() ? left : right).add(client.node()));
         world.hosts().stream().filter(host -> host != leader).forEach(host -> right.add(host.sid()));
         cut(left, right, healNanos());
-        world.hosts().stream()
-                .filter(host -> host != leader)
-                .forEach(host -> host.killFor(random.between(1, 10) * MILLI));
+        boolean restarts = random.hits(0.5);
+        for (SimHost host : world.hosts()) {
+            if (host != leader && restarts) {
+                host.killFor(random.between(1, 10) * MILLI);
+            } else if (host != leader) {
+                world.network().resetDialed(host.sid(), leader.sid());
+            }
+        }
     }
 
     private void cut(List<Integer> left, List<Integer> right, long nanos) {

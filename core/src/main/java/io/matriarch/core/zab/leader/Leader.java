@@ -211,7 +211,7 @@ public final class Leader implements ZabRole, LearnerLinks.Handler {
             joinWhenStored();
         } else if (phase == Phase.HISTORIES) {
             synchronize();
-            joinWhenStored();
+            zab.promise().whenOver(this::joinWhenStored);
         } else {
             establish();
         }

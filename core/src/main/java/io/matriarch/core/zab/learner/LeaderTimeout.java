@@ -82,6 +82,11 @@ public final class LeaderTimeout {
         hasLookedAgain = false;
     }
 
+    /** The time for which the last heartbeat lets the leader count on this learner. */
+    int minTimeoutMillis() {
+        return minTimeoutMillis;
+    }
+
     /** Whether the response to an earlier heartbeat still waits for the disk. */
     boolean isEchoHeld() {
         return isEchoHeld;

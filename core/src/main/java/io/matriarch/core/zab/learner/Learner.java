@@ -426,6 +426,7 @@ public final class Learner implements ZabRole {
                 reportDelay();
             }
             watch.heard(ping);
+            zab.promise().giveTo(List.of(end.leader()), watch.minTimeoutMillis());
         } else {
             echoes.send(ping.zxid());
         }

@@ -33,6 +33,7 @@ import io.matriarch.wire.quorum.LearnerInfo;
 import io.matriarch.wire.quorum.PacketType;
 import io.matriarch.wire.quorum.QuorumPacket;
 import io.matriarch.wire.quorum.TreeLimit;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -389,8 +390,21 @@ final class LearnerSynchronization {
         buffer.logCommitted();
         configurations.see(offered); // if it is older than the pending configuration, that one was abandoned
         epochs.enter(epoch, history);
-        packets.promiseAck(link, Zxid.of(epoch, 0).value());
+        if (zab.isObserver()) {
+            acknowledge();
+        } else {
+            zab.promise().release(end.leader());
+            zab.promise().whenOver(this::acknowledge);
+        }
         phase = Phase.AWAITING_UPTODATE;
+    }
+
+    /** The leader's lease starts with this ACK, so the promise starts when it is sent. */
+    private void acknowledge() {
+        if (leaderSupports(Capabilities.HEARTBEATS)) {
+            gate.whenStored(() -> zab.promise().giveTo(List.of(end.leader())));
+        }
+        packets.promiseAck(link, Zxid.of(epoch, 0).value());
     }
 
     private void awaitUpToDate(QuorumPacket packet) {

@@ -27,6 +27,7 @@ import java.util.function.Supplier;
  * @param observers the settings for serving observers and for running as one
  * @param lateness the lateness of this server's timers, measured across roles
  * @param joinTimeout the timeout for joining a leader or being joined, which grows across roles
+ * @param promise the time for which the last leader may count on this server
  */
 public record ZabContext(
         ServerId self,
@@ -45,6 +46,7 @@ public record ZabContext(
         PacketSender packets,
         TimerLateness lateness,
         JoinTimeout joinTimeout,
+        LeasePromise promise,
         HistoryGuard guard) {
     public static ZabContext of(
             ServerId self,
@@ -81,6 +83,7 @@ public record ZabContext(
                 packets,
                 lateness,
                 new JoinTimeout(limits, lateness),
+                new LeasePromise(limits.heartbeat(), clock, epochs, out),
                 new HistoryGuard(history, epochs, configurations, gate, random));
     }
 

@@ -106,15 +106,6 @@ public final class LearnerDefects {
         }
     }
 
-    /** In LeaderTimeout.boundNanos: half as long as the leader said. */
-    public static final class LeavesEarly {
-        @Advice.OnMethodExit
-        static void end(
-                @Advice.FieldValue("heardNanos") long heardNanos, @Advice.Return(readOnly = false) long boundNanos) {
-            boundNanos = heardNanos + (boundNanos - heardNanos) / 2;
-        }
-    }
-
     /** In Learner.leave: the database is read anew. */
     public static final class DatabaseReadAnew {
         @Advice.OnMethodExit
