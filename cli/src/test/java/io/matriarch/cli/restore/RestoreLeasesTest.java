@@ -116,6 +116,25 @@ class RestoreLeasesTest {
     }
 
     @Test
+    void dataDir_theNewServerWaitsForOwnersThatTheSourceLacks() throws Exception {
+        Path data = directory.resolve("data");
+        Path restored = directory.resolve("restored");
+        try (MatriarchServer server = Restores.server(data, LIMITS);
+                ZooKeeper owner = superuser(address(server))) {
+            Zxid point = put(owner, "/app", "");
+            lock(owner);
+            restore("--from", data, "--at", point, "--epoch", 8, "--data-dir", restored, "--yes")
+                    .succeeded();
+        }
+
+        long beganNanos = System.nanoTime();
+        try (MatriarchServer server = Restores.server(restored, LIMITS)) {
+            lockAgain(address(server));
+            assertThat(millisSince(beganNanos)).isGreaterThanOrEqualTo(SESSION_MILLIS);
+        }
+    }
+
+    @Test
     void dataDir_theNewServerWaits_unlessTheOperatorSkipsThat() throws Exception {
         Path data = directory.resolve("data");
         Path skipped = directory.resolve("skipped");
@@ -132,7 +151,7 @@ class RestoreLeasesTest {
                 .isFalse();
 
         long beganNanos = System.nanoTime();
-        try (MatriarchServer server = Restores.server(restored)) {
+        try (MatriarchServer server = Restores.server(restored, "tickTime=100")) {
             lockAgain(address(server));
             assertThat(millisSince(beganNanos)).isGreaterThanOrEqualTo(SESSION_MILLIS);
         }

@@ -90,6 +90,7 @@ public final class Peer {
         oracle = new OraclePoller(config.hasOracle, oracleAnswer, membership.active(), out);
         DurabilityGate gate = new DurabilityGate(out);
         epochs = new Epochs(gate, recovered.acceptedEpoch(), recovered.currentEpoch());
+        FoundingWait.extend(recovered, config.clients().maxSessionTimeoutMillis());
         Database database = new Database(recovered.tree(), config.memory);
         database.replication().fixAt(config.replicationBytes);
         clientService = new ClientService(config.clients(), database, out);

@@ -10,7 +10,6 @@ import io.matriarch.wire.txn.MultiTxn;
 import io.matriarch.wire.txn.TxnBody;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.stream.LongStream;
 
 /** Checks the writes that are rejected because of a memory limit or a quota. */
 public final class LimitRules {
@@ -68,14 +67,9 @@ public final class LimitRules {
         return isRejected;
     }
 
-    /** Compat: the leader counts only applied znodes, so any state since the request was sent can decide (CLIENT-14). */
     private void checkQuota(Operation operation, boolean isRejected, long zxid) {
-        LongStream changes = history.tree().node(LIMITED).changes(true).stream()
-                .mapToLong(NodeHistory.Change::zxid)
-                .filter(at -> at > operation.floor() && at < zxid);
         require(
-                LongStream.concat(LongStream.of(operation.floor(), zxid - 1), changes)
-                        .anyMatch(at -> isQuotaUsedUp(at) == isRejected),
+                isQuotaUsedUp(zxid - 1) == isRejected,
                 Invariant.QUOTA_ENFORCED,
                 () -> operation + (isRejected ? " is rejected below" : " is accepted above") + " the quota, at "
                         + Zxids.show(zxid));
