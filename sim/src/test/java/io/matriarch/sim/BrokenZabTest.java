@@ -125,11 +125,11 @@ class BrokenZabTest {
                 .isCaught(Defect.changes("zab.leader.Proposer.proposeOrRefuse", LeaderDefects.ErrorsWithoutId.class));
     }
 
-    /** ZAB-R27: nobody owes the leader patience, and it has not fallen silent yet. */
+    /** ZAB-R27: a read outside the lease waits for the same proof as a sync. */
     @Test
     void aSyncAnsweredWithoutProofIsCaught() {
         DefectAssertions.in(Focus.DEPOSED_LEADERS)
-                .by(Invariant.FRESH_AFTER_SYNC, Invariant.CLIENT_HISTORY)
+                .by(Invariant.FRESH_AFTER_SYNC, Invariant.CLIENT_HISTORY, Invariant.ONE_LEADER_ANSWERS)
                 .isCaught(Defect.changes("zab.leader.LeaderConfirmationQueue.ask", LeaderDefects.Unproved.class));
     }
 }

@@ -435,6 +435,8 @@ public final class ServerChecks {
             handedOverAt = handed.last().counter() > 0 ? handed.last().value() : 0;
         } else if (event instanceof TraceEvent.Warning warning && warning.text().startsWith("a quorum disagrees")) {
             digests.lostDispute();
+        } else if (event instanceof TraceEvent.Notice notice && notice.text().startsWith("waiting for a read lease")) {
+            wire.awaitsLease();
         } else if (event instanceof TraceEvent.ReadOnlyChanged) {
             readOnly.ended();
             staleLeaders.ended(sid);

@@ -79,6 +79,7 @@ public final class WireChecks {
 
     private boolean isHistoryFinal;
     private boolean isConfigurationAgreed;
+    private boolean awaitsLease;
 
     /**
      * Creates the checks.
@@ -102,7 +103,7 @@ public final class WireChecks {
 
     /** Checks the end of a leadership. {@code isEstablished} is true if the leader was serving. */
     void roleEnded(boolean isEstablished) {
-        IntPredicate acked = voter -> voter == sid || newLeaderAcks.contains(voter);
+        IntPredicate acked = voter -> voter == sid ? !awaitsLease : newLeaderAcks.contains(voter);
         boolean isDue = newLeaderSent >= 0 && pendingEpochTicket == 0;
         require(
                 !isDue || isEstablished || isConfigurationAgreed || !quorums.isQuorumOfVotes(acked),
@@ -118,6 +119,11 @@ public final class WireChecks {
      */
     void configurationAgreed() {
         isConfigurationAgreed = newLeaderSent >= 0;
+    }
+
+    /** Records that the server withholds its own acknowledgment of NEWLEADER for an earlier leader's lease (ZAB-R41). */
+    void awaitsLease() {
+        awaitsLease = true;
     }
 
     /** Records that the server starts to store currentEpoch. A leader is not established until that is durable (ZAB-R2). */
@@ -190,6 +196,7 @@ public final class WireChecks {
     }
 
     private void forgetLeadership() {
+        awaitsLease = false;
         isHistoryFinal = false;
         isConfigurationAgreed = false;
         newLeaderAcks.clear();

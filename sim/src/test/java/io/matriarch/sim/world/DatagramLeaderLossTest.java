@@ -31,9 +31,10 @@ class DatagramLeaderLossTest {
         // A poll elects only if the candidate and a quorum all respond within it. A disturbed poll is repeated
         // after up to 600 ms, so the tail is geometric.
         "POLLS, 5, 20, 2500, 12000",
-        "DATAGRAMS, 3, 0, 500, 3000",
+        // No datagram shows that the leader has crashed, so the voters wait up to 800 ms for its read lease.
+        "DATAGRAMS, 3, 0, 800, 3000",
         "DATAGRAMS, 5, 20, 1500, 10000",
-        "CHALLENGED_DATAGRAMS, 3, 0, 500, 3000",
+        "CHALLENGED_DATAGRAMS, 3, 0, 800, 3000",
         "CHALLENGED_DATAGRAMS, 5, 20, 1500, 10000"
     })
     void aLeaderIsFoundWithinSeconds(

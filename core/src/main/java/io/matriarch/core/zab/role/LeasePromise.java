@@ -3,7 +3,7 @@ package io.matriarch.core.zab.role;
 import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.port.Now;
 import io.matriarch.core.port.TraceEvent;
-import io.matriarch.core.zab.HeartbeatConfig;
+import io.matriarch.core.zab.Limits;
 import io.matriarch.core.zab.log.Epochs;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.election.Notification;
@@ -32,8 +32,8 @@ public final class LeasePromise {
     private long endNanos;
     private @Nullable Runnable waiting;
 
-    LeasePromise(HeartbeatConfig heartbeat, StepClock clock, Epochs epochs, EffectSink out) {
-        this.maxMillis = heartbeat.maxMillis();
+    LeasePromise(Limits limits, StepClock clock, Epochs epochs, EffectSink out) {
+        this.maxMillis = Math.min(limits.heartbeat().maxMillis(), limits.syncMillis());
         this.clock = clock;
         this.epochs = epochs;
         this.out = out;
@@ -73,8 +73,9 @@ public final class LeasePromise {
             long millis = (endNanos - clock.now().nanos()) / 1_000_000;
             out.trace(new TraceEvent.Notice(
                     TraceEvent.Topic.ZAB,
-                    "waiting up to " + millis + " ms for the read lease of the last leader, because servers " + holders
-                            + " do not respond"));
+                    "waiting for a read lease to end, for up to " + millis
+                            + " ms: the last leader may be among servers " + holders
+                            + ", and may not know that it is being replaced"));
         }
     }
 

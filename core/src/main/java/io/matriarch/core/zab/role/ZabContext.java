@@ -83,7 +83,7 @@ public record ZabContext(
                 packets,
                 lateness,
                 new JoinTimeout(limits, lateness),
-                new LeasePromise(limits.heartbeat(), clock, epochs, out),
+                new LeasePromise(limits, clock, epochs, out),
                 new HistoryGuard(history, epochs, configurations, gate, random));
     }
 
