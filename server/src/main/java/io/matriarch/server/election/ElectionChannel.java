@@ -1,7 +1,9 @@
 package io.matriarch.server.election;
 
+import io.matriarch.server.link.PlainSocket;
 import io.matriarch.server.link.ReceiveBuffer;
 import io.matriarch.wire.Bytes;
+import io.matriarch.wire.JuteWriter;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.election.CopyMessage;
 import io.matriarch.wire.election.Notification;
@@ -14,6 +16,9 @@ import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.util.ReferenceCountUtil;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * </pre>
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a failed write or close closes the channel, which is handled
-final class ElectionChannel extends ChannelInboundHandlerAdapter {
+final class ElectionChannel extends ChannelInboundHandlerAdapter implements PlainSocket.Taker {
     private static final int MAX_KEPT_BYTES = 2 << 20;
     private static final Logger LOG = LoggerFactory.getLogger(ElectionChannel.class);
 
@@ -51,7 +56,7 @@ final class ElectionChannel extends ChannelInboundHandlerAdapter {
         if (channel == null) {
             return;
         }
-        channel.writeAndFlush(frame(channel, notification.encode())).addListener(done -> {
+        channel.writeAndFlush(frame(channel, List.of(notification.encode()))).addListener(done -> {
             if (done.isSuccess()) {
                 port.flushed(id);
             }
@@ -68,14 +73,22 @@ final class ElectionChannel extends ChannelInboundHandlerAdapter {
         maxFrameBytes = message.isResponse() ? maxFrameBytes : RepairMessage.MAX_BYTES;
         queuedResponses += responses;
         repairs.sent(message);
-        channel.writeAndFlush(frame(channel, message.encode())).addListener(done -> queuedResponses -= responses);
+        JuteWriter body = new JuteWriter();
+        body.resetToShare();
+        message.encode(body);
+        channel.writeAndFlush(frame(channel, body.pieces())).addListener(done -> queuedResponses -= responses);
     }
 
-    private static ByteBuf frame(Channel channel, Bytes body) {
-        return channel.alloc()
-                .ioBuffer(4 + body.length())
-                .writeInt(body.length())
-                .writeBytes(body.array(), body.offset(), body.length());
+    private static ByteBuf frame(Channel channel, List<Bytes> body) {
+        int length = 0;
+        for (Bytes part : body) {
+            length += part.length();
+        }
+        ByteBuf frame = channel.alloc().ioBuffer(4 + length).writeInt(length);
+        for (Bytes part : body) {
+            frame.writeBytes(part.array(), part.offset(), part.length());
+        }
+        return frame;
     }
 
     /** Closes the connection after the queued output is sent. The port receives no further callbacks for it. */
@@ -94,15 +107,24 @@ final class ElectionChannel extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         try {
-            if (!isClosed) {
-                received.append((ByteBuf) message);
-                decode();
-            }
-        } catch (MalformedException e) {
-            port.logMalformedInput(context.channel(), e);
-            end();
+            take(((ByteBuf) message).nioBuffer());
+            PlainSocket.passTo(this, context.channel());
         } finally {
             ReferenceCountUtil.release(message);
+        }
+    }
+
+    @Override
+    public void take(ByteBuffer bytes) {
+        if (isClosed) {
+            return;
+        }
+        received.append(bytes);
+        try {
+            decode();
+        } catch (MalformedException e) {
+            port.logMalformedInput(Objects.requireNonNull(channel), e);
+            end();
         }
     }
 

@@ -38,10 +38,9 @@ public sealed interface CopyMessage extends RepairMessage {
         static final int KIND = 0;
 
         @Override
-        public Bytes encode() {
-            JuteWriter out = start(KIND, id);
+        public void encode(JuteWriter out) {
+            start(KIND, id, out);
             out.writeBoolean(isFirst);
-            return out.toBytes();
         }
     }
 
@@ -63,29 +62,21 @@ public sealed interface CopyMessage extends RepairMessage {
         }
 
         @Override
-        public Bytes encode() {
-            JuteWriter out = start(KIND, id);
+        public void encode(JuteWriter out) {
+            start(KIND, id, out);
             out.writeInt(index);
             if (header != null) {
                 header.encode(out);
             }
-            long snapshotBytes = 0;
-            for (SnapshotPiece piece : snapshot) {
-                snapshotBytes += Integer.BYTES + SnapshotEncoder.sizeForWire(piece);
-            }
-            out.reserveFor(2 * Integer.BYTES + snapshotBytes, records);
             out.writeInt(snapshot.size());
             for (SnapshotPiece piece : snapshot) {
-                int at = out.length();
-                out.writeInt(0);
+                out.writeInt(Math.toIntExact(SnapshotEncoder.sizeForWire(piece)));
                 SnapshotEncoder.encodeForWire(piece, out);
-                out.setInt(at, out.length() - at - Integer.BYTES);
             }
             RecordList.encode(records, out);
             if (header != null && header.secret.hasValue()) {
                 out.writeString(header.secret.text());
             }
-            return out.toBytes();
         }
     }
 
@@ -99,8 +90,8 @@ public sealed interface CopyMessage extends RepairMessage {
         }
 
         @Override
-        public Bytes encode() {
-            return start(KIND, id).toBytes();
+        public void encode(JuteWriter out) {
+            start(KIND, id, out);
         }
     }
 
@@ -143,11 +134,9 @@ public sealed interface CopyMessage extends RepairMessage {
         }
     }
 
-    private static JuteWriter start(int kind, long id) {
-        JuteWriter out = new JuteWriter();
+    private static void start(int kind, long id, JuteWriter out) {
         out.writeInt(MAGIC);
         out.writeInt(kind);
         out.writeLong(id);
-        return out;
     }
 }

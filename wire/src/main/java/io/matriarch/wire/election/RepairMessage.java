@@ -30,7 +30,14 @@ public sealed interface RepairMessage permits RepairMessage.Request, RepairMessa
     int MAX_BYTES = LogFormat.MAX_PAYLOAD_BYTES + 64;
 
     /** The body of one frame. */
-    Bytes encode();
+    default Bytes encode() {
+        JuteWriter out = new JuteWriter();
+        encode(out);
+        return out.toBytes();
+    }
+
+    /** Appends the body of one frame. */
+    void encode(JuteWriter out);
 
     /** Whether this is a response, which may be as long as {@link #MAX_BYTES}. */
     default boolean isResponse() {
@@ -45,12 +52,10 @@ public sealed interface RepairMessage permits RepairMessage.Request, RepairMessa
      */
     record Request(Zxid before, Zxid after) implements RepairMessage {
         @Override
-        public Bytes encode() {
-            JuteWriter out = new JuteWriter();
+        public void encode(JuteWriter out) {
             out.writeInt(REQUEST_MAGIC);
             out.writeLong(before.value());
             out.writeLong(after.value());
-            return out.toBytes();
         }
     }
 
@@ -77,13 +82,11 @@ public sealed interface RepairMessage permits RepairMessage.Request, RepairMessa
         }
 
         @Override
-        public Bytes encode() {
-            JuteWriter out = new JuteWriter();
+        public void encode(JuteWriter out) {
             out.writeInt(RESPONSE_MAGIC);
             out.writeLong(before.value());
             out.writeLong(predecessor.value());
             RecordList.encode(records, out);
-            return out.toBytes();
         }
     }
 
