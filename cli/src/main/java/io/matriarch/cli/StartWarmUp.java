@@ -22,6 +22,7 @@ import org.apache.zookeeper.KeeperException;
  */
 final class StartWarmUp {
     private static final Duration LIMIT = Duration.ofSeconds(10);
+    private static final Duration COPY_TIME = Duration.ofMillis(300);
     private static final int SERVERS = 3;
 
     private StartWarmUp() {}
@@ -53,7 +54,7 @@ final class StartWarmUp {
         }
     }
 
-    /** Returns whether three servers started and served clients for {@code busy}. The first server runs until the process exits. */
+    /** Returns whether three servers served clients for {@code busy}, and two rejoined. The first runs until the process exits. */
     static boolean serveFromZooCfg(Path directory, Duration busy) throws IOException, InterruptedException {
         List<Path> files = zooCfgs(directory);
         // Start one server through the same code path as a real server process.
@@ -66,9 +67,22 @@ final class StartWarmUp {
         process.start();
         try (MatriarchServer second = MatriarchServer.start(ServerConfig.load(files.get(1)));
                 MatriarchServer third = MatriarchServer.start(ServerConfig.load(files.get(2)))) {
-            return second.awaitServing(LIMIT)
-                    && third.awaitServing(LIMIT)
-                    && (busy.isZero() || haveAsked(List.of(second, third), busy));
+            if (!second.awaitServing(LIMIT) || !third.awaitServing(LIMIT) || !haveAsked(List.of(second, third), busy)) {
+                return false;
+            }
+        }
+        return rejoinWithoutData(files.get(2), files.get(1));
+    }
+
+    /** Starts a server with an empty directory, which copies the first server's data, and then the server that completes the quorum. */
+    private static boolean rejoinWithoutData(Path emptyZooCfg, Path otherZooCfg)
+            throws IOException, InterruptedException {
+        Files.move(emptyZooCfg.resolveSibling("data").resolve("version-2"), emptyZooCfg.resolveSibling("lost"));
+        try (MatriarchServer empty = MatriarchServer.start(ServerConfig.load(emptyZooCfg))) {
+            Thread.sleep(COPY_TIME.toMillis());
+            try (MatriarchServer other = MatriarchServer.start(ServerConfig.load(otherZooCfg))) {
+                return other.awaitServing(LIMIT) && empty.awaitServing(LIMIT);
+            }
         }
     }
 
