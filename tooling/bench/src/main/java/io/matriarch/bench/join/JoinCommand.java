@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
+import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -69,6 +70,12 @@ public final class JoinCommand implements Callable<Integer> {
     @Option(names = "--rate", paramLabel = "N", description = "Writes per second, a multiple of 100 (default 1000).")
     private int writesPerSecond = 1000;
 
+    @Option(
+            names = "--without-leader",
+            description =
+                    "Leave one server running, without writes, and measure until the empty one has stored the data.")
+    private boolean isWithoutLeader;
+
     @Option(names = "--rounds", paramLabel = "N", description = "Joins per implementation (default 1).")
     private int rounds = 1;
 
@@ -122,7 +129,7 @@ public final class JoinCommand implements Callable<Integer> {
                 "%n%,d znodes of %,d bytes, %,d writes per second, heaps of %,d MB; times in ms%n%n",
                 count,
                 bytes,
-                writesPerSecond,
+                isWithoutLeader ? 0 : writesPerSecond,
                 heap);
         out.println(TABLE.header());
         return Runner.of(flavors)
@@ -135,7 +142,10 @@ public final class JoinCommand implements Callable<Integer> {
                             .withHeapMegabytes(heap)
                             .withSetting("initLimit", Long.toString(JoinRun.TIMEOUT.toSeconds() / 2))
                             .withApacheLogLevel("WARN");
-                    print(turn.subject(), JoinRun.measure(options, snapshot, writesPerSecond), out);
+                    JoinRun run = isWithoutLeader
+                            ? JoinRun.measureWithoutLeader(options, snapshot)
+                            : JoinRun.measure(options, snapshot, writesPerSecond);
+                    print(turn.subject(), run, out);
                 });
     }
 
@@ -150,16 +160,16 @@ public final class JoinCommand implements Callable<Integer> {
         out.println(TABLE.row(
                 of.label(),
                 run.join().toMillis(),
-                millis(run.before().getMaxValue()),
-                millis(run.during().getValueAtPercentile(99)),
-                millis(run.during().getMaxValue()),
+                millis(run.before(), 100),
+                millis(run.during(), 99),
+                millis(run.during(), 100),
                 run.leaderCpu().toMillis(),
                 run.joinerCpu().toMillis(),
                 Table.decimal(run.joinerPeakMegabytes(), 0)));
     }
 
-    private static String millis(long micros) {
-        return Table.decimal(micros / 1e3, 1);
+    private static String millis(Histogram micros, int percentile) {
+        return micros.getTotalCount() == 0 ? "-" : Table.decimal(micros.getValueAtPercentile(percentile) / 1e3, 1);
     }
 
     /** Checks the options and returns the implementations to measure. */

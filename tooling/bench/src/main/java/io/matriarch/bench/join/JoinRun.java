@@ -1,5 +1,6 @@
 package io.matriarch.bench.join;
 
+import io.matriarch.harness.await.Await;
 import io.matriarch.harness.ensemble.EnsembleOptions;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.ServerProcess;
@@ -15,8 +16,8 @@ import java.util.concurrent.FutureTask;
 import org.HdrHistogram.Histogram;
 
 /**
- * One join of an empty server to two servers that are under write load.
- * @param join the time from starting the process until a write through it is acknowledged
+ * One join of an empty server to two servers that are under write load, or to one server that has no quorum.
+ * @param join the time from starting the process until a write through it is acknowledged; without a quorum, until it has stored the data
  * @param before the writers' latencies before the join, in microseconds
  * @param during the writers' latencies during the join and shortly afterward, in microseconds
  * @param leaderCpu the CPU time that the leader used during the join
@@ -34,6 +35,7 @@ record JoinRun(
     private static final Duration WARM_UP = Duration.ofSeconds(2);
     private static final Duration BEFORE = Duration.ofSeconds(3);
     private static final Duration AFTER = Duration.ofSeconds(2);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
     /** Starts servers 2 and 3 from the snapshot, and then measures the join of server 1. */
     static JoinRun measure(EnsembleOptions options, GeneratedSnapshot snapshot, int writesPerSecond)
@@ -52,6 +54,52 @@ record JoinRun(
             } catch (IOException e) {
                 throw ensemble.withLogTails(e);
             }
+        }
+    }
+
+    /** Starts all servers from the snapshot, kills servers 1 and 2, and measures how server 1 gets the data back into an empty directory. */
+    static JoinRun measureWithoutLeader(EnsembleOptions options, GeneratedSnapshot snapshot)
+            throws IOException, InterruptedException {
+        try (EnsembleProcess ensemble = EnsembleProcess.create(options)) {
+            for (ServerProcess member : ensemble.servers()) {
+                snapshot.installIn(member.directory().resolve("data"));
+            }
+            ensemble.startAll();
+            ensemble.awaitServing(TIMEOUT);
+            // As in the other mode, the source's own startup work is not measured.
+            Thread.sleep(WARM_UP.plus(BEFORE).toMillis());
+            ServerProcess joiner = ensemble.server(1);
+            ServerProcess source = ensemble.server(3);
+            joiner.kill();
+            ensemble.server(2).kill();
+            Path data = joiner.directory().resolve("data/version-2");
+            Files.move(data, joiner.directory().resolve("lost"));
+            if (!Await.isTrueWithin(TIMEOUT, () -> source.status().isEmpty())) {
+                throw ensemble.withLogTails(new IOException(source + " serves without a quorum"));
+            }
+            Duration sourceCpuBefore = source.cpuTime();
+            long startNanos = System.nanoTime();
+            joiner.start();
+            if (!Await.isTrueWithin(TIMEOUT, POLL_INTERVAL, () -> hasEpoch(data) || !joiner.isAlive())
+                    || !joiner.isAlive()) {
+                throw ensemble.withLogTails(new IOException(joiner + " did not receive the data"));
+            }
+            return new JoinRun(
+                    Duration.ofNanos(System.nanoTime() - startNanos),
+                    new Histogram(1),
+                    new Histogram(1),
+                    source.cpuTime().minus(sourceCpuBefore),
+                    joiner.cpuTime(),
+                    peakMegabytes(joiner));
+        }
+    }
+
+    /** Both implementations write a positive currentEpoch once the snapshot is durable. */
+    private static boolean hasEpoch(Path data) {
+        try {
+            return Files.readString(data.resolve("currentEpoch")).strip().matches("[1-9][0-9]*");
+        } catch (IOException notCreated) {
+            return false;
         }
     }
 
