@@ -19,8 +19,8 @@ import picocli.CommandLine.Parameters;
                     + " addresses in --servers.",
             "%nWith groups or weights, use the shell's reconfig instead. It works with any mix of"
                     + " Matriarch and ZooKeeper servers. Start a new server with a zoo.cfg that lists itself and"
-                    + " some members, and add it once it is following; with membersOnly, or one CA for clients and"
-                    + " servers, only 'member add' can add"
+                    + " some members, and add it once it is following; with membersOnly, one CA for clients and"
+                    + " servers, or a quorum certificate without its IP address, only 'member add' can add"
                     + " it. A removed server keeps following until you stop it. A reconfig fails with"
                     + " NewConfigNoQuorum while too few of the new members are up to date.",
             "%nA joining server can be restarted. If all servers stop during a change, restart them,"

@@ -108,7 +108,10 @@ public final class PeerAuthorization implements Gate {
     /** Guards the election port, which backups may not use. */
     @Override
     public void accepted(Channel channel, Passage passage) {
-        tls.accepted(channel, authorizing(channel, passage, certificate -> whyNotMember(channel, certificate)));
+        tls.accepted(
+                channel,
+                authorizing(channel, passage, certificate -> whyNotMember(channel, certificate)),
+                this::hasListedSubject);
     }
 
     /** Guards the ports for learners. */
@@ -117,7 +120,7 @@ public final class PeerAuthorization implements Gate {
         tls.acceptedToStay(
                 channel,
                 authorizing(channel, passage, certificate -> admitLearner(channel, certificate)),
-                this::hasBackupSubject);
+                this::hasListedSubject);
     }
 
     /** Host name verification covers the server at the other end, unless it has a backup's certificate. */
@@ -156,6 +159,12 @@ public final class PeerAuthorization implements Gate {
                 passage.refused(why);
             }
         };
+    }
+
+    /** The operator has named such a certificate, so it may connect from any host. */
+    private boolean hasListedSubject(X509Certificate certificate) {
+        return hasBackupSubject(certificate)
+                || allowed.contains(new X500Principal(PeerCertificate.identity(certificate)));
     }
 
     private boolean hasBackupSubject(X509Certificate certificate) {

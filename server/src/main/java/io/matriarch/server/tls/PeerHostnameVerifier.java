@@ -5,6 +5,7 @@ import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.QuorumTls;
 import io.matriarch.server.link.AddressBook;
 import io.matriarch.server.link.NameLookup;
+import io.matriarch.server.link.PeerCertificate;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.election.HostPort;
 import io.netty.util.NetUtil;
@@ -58,7 +59,8 @@ final class PeerHostnameVerifier {
      * Verifies the certificate on an incoming connection. Returns null to accept it, or a one-line reason.
      *
      * <p>Deviation: the host of any configured member is accepted, not only the reverse DNS name of the remote address. In containers, that
-     * name rarely matches the certificate. The certificate must be trusted in either case.
+     * name rarely matches the certificate. The certificate must be trusted in either case. Its own names are not resolved, because
+     * every host with a certificate from a shared CA would then pass, and could copy all data as an observer.
      */
     @Nullable
     String verifyIncoming(X509Certificate certificate, InetSocketAddress remote) {
@@ -78,9 +80,12 @@ final class PeerHostnameVerifier {
             return null;
         }
         return "certificate of the server that connected from " + literal + " is for " + names
-                + ", which matches neither a configured member nor that address; issue a certificate with the host"
-                + " of a server line as a subject alternative name, or set"
-                + " ssl.quorum.clientHostnameVerification=false";
+                + ", which matches neither a configured member nor that address; add its host to the server lines,"
+                + " or list its subject " + PeerCertificate.identity(certificate)
+                + " in matriarch.quorum.allowedSubjects, or for a backup in matriarch.quorum.backupSubjects"
+                + (config.allowsReverseLookup()
+                        ? ""
+                        : ". If you trust DNS, ssl.quorum.allowReverseDnsLookup=true also accepts the name of the address");
     }
 
     /** Returns whether the certificate matches the last known reverse DNS name of a member's address. Otherwise DNS decides. */

@@ -71,7 +71,12 @@ public final class PeerTls implements Gate {
      */
     @Override
     public void accepted(Channel channel, Passage passage) {
-        accepted(channel, ImmediateExecutor.INSTANCE, passage, shown -> false);
+        accepted(channel, passage, shown -> false);
+    }
+
+    /** Skips host name verification for a trusted certificate that {@code needsNoHost}. */
+    void accepted(Channel channel, Passage passage, Predicate<X509Certificate> needsNoHost) {
+        accepted(channel, ImmediateExecutor.INSTANCE, passage, needsNoHost);
     }
 
     @Override

@@ -15,8 +15,8 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLSession;
 
 /**
- * Tracks the open connections of one {@link TlsContext}, and closes those whose CA a reload has removed. A certificate that has only expired
- * since the handshake keeps its connection. Thread-safe.
+ * Tracks the open connections of one {@link TlsContext}, and closes those whose CA a reload has removed. A certificate that has only
+ * expired since the handshake keeps its connection. Thread-safe.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // nothing depends on the listeners' futures
 final class TrustedConnections {
