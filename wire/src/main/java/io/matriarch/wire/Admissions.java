@@ -2,6 +2,7 @@ package io.matriarch.wire;
 
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
@@ -31,12 +32,20 @@ public record Admissions(SortedMap<ServerId, Long> directories, SortedSet<Server
     /** The record of a history that ZooKeeper or an earlier release wrote. */
     public static final Admissions UNRECORDED = NONE.incomplete();
 
-    /** Every notification carries the record. A larger one stays incomplete, which is safe. */
+    /** Every notification carries the record. A larger one forgets the departures of former voters, or else stays incomplete. */
     private static final int MAX_SERVERS = 64;
 
     public Admissions {
-        isComplete &= directories.size() <= MAX_SERVERS && voters.size() <= MAX_SERVERS;
         TreeMap<ServerId, Long> bounded = new TreeMap<>(directories);
+        // Without its counter, a server that returns can at worst cause a false conflict with a member that missed its
+        // removal.
+        for (Iterator<ServerId> keys = bounded.keySet().iterator(); bounded.size() > MAX_SERVERS && keys.hasNext(); ) {
+            ServerId key = keys.next();
+            if (isCounter(key) && !voters.contains(counterOf(key)) && !directories.containsKey(counterOf(key))) {
+                keys.remove();
+            }
+        }
+        isComplete &= bounded.size() <= MAX_SERVERS && voters.size() <= MAX_SERVERS;
         while (bounded.size() > MAX_SERVERS) {
             bounded.pollLastEntry();
         }
@@ -102,10 +111,18 @@ public record Admissions(SortedMap<ServerId, Long> directories, SortedSet<Server
         return new Admissions(all, voters, isComplete);
     }
 
-    /** Drops the admissions of the servers that are neither recorded voters nor {@code joining}. Earlier releases never ended one. */
+    /**
+     * Ends the admissions of the servers that are neither recorded voters nor {@code joining}. Earlier releases never ended one, and pass
+     * it back with its counter, so only a first departure is counted.
+     */
     public Admissions withoutFormerVoters(Collection<ServerId> joining) {
         SortedMap<ServerId, Long> all = new TreeMap<>(directories);
-        all.keySet().removeIf(key -> !isCounter(key) && predates(key) && !joining.contains(key));
+        for (ServerId key : directories.keySet()) {
+            if (!isCounter(key) && predates(key) && !joining.contains(key)) {
+                all.remove(key);
+                all.putIfAbsent(counterOf(key), UNKNOWN);
+            }
+        }
         return new Admissions(all, voters, isComplete);
     }
 

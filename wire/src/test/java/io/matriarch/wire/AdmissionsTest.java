@@ -73,6 +73,39 @@ class AdmissionsTest {
         }
     }
 
+    /** An earlier release keeps the admission, passes the counter on, and sees a conflict between any two counters but UNKNOWN. */
+    @Test
+    void anAdmissionThatAnEarlierReleaseKeepsIsCountedAsOneDeparture() {
+        Admissions before = FIRST.admit(TWO, 100).withVoters(servers(2));
+        Admissions ended = before.withVoters(servers(1));
+        Admissions kept = FIRST.withVoters(servers(1)).admit(TWO, 100);
+
+        assertThat(kept.withoutFormerVoters(servers(2))).isEqualTo(kept);
+        assertThat(kept.withoutFormerVoters(servers(1))).isEqualTo(ended);
+        assertThat(ended.including(kept.including(ended.directories())).withoutFormerVoters(servers(1)))
+                .isEqualTo(ended);
+    }
+
+    @Test
+    void departuresNeverDisplaceWhatIsKnownOfTheVoters() {
+        Admissions first = FIRST.admit(TWO, 100).withVoters(servers(2));
+        Admissions all = first.withVoters(servers(1)).withVoters(servers(2)).admit(TWO, 101);
+        for (long id = 3; id < 200; id++) {
+            ServerId replacement = new ServerId(id);
+            SortedSet<ServerId> voters = servers(2);
+            voters.add(replacement);
+            Admissions before = all;
+            all = before.admit(replacement, id).withVoters(voters);
+
+            assertThat(all.isComplete()).isTrue();
+            assertThat(all.directories())
+                    .hasSizeLessThanOrEqualTo(64)
+                    .containsAllEntriesOf(Map.of(ONE, 7L, TWO, 101L, replacement, id));
+            assertThat(all.conflictsWith(first)).isFalse();
+            assertThat(all.including(before)).isEqualTo(all);
+        }
+    }
+
     @Test
     void completionAdmitsEveryVoterOfAnIncompleteRecord() {
         assertThat(FIRST.incomplete().completed(servers(2))).isEqualTo(FIRST.admit(TWO, Admissions.UNKNOWN));

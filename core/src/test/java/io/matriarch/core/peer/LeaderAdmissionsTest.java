@@ -15,12 +15,16 @@ import io.matriarch.core.port.HistoryOrigin.StandaloneMark;
 import io.matriarch.core.port.HistoryOrigin.StandaloneMark.Kind;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.wire.Admissions;
+import io.matriarch.wire.Bytes;
 import io.matriarch.wire.EnsembleId;
+import io.matriarch.wire.Id;
 import io.matriarch.wire.JuteReader;
 import io.matriarch.wire.Provenance;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
+import io.matriarch.wire.client.Request;
 import io.matriarch.wire.election.PeerState;
+import io.matriarch.wire.quorum.ForwardedRequest;
 import io.matriarch.wire.quorum.LeaderInfo;
 import io.matriarch.wire.quorum.PacketType;
 import io.matriarch.wire.quorum.QuorumPacket;
@@ -32,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a leader records its learners, and passes the record on (ZAB-20, ZAB-21). */
 class LeaderAdmissionsTest {
+    private static final long SESSION = 0x100000000000001L;
     private static final Zxid LAST = z(1, 2);
     private static final Provenance WITHOUT_ONE = ensembleOf(3, 2, 3);
     private static final Provenance ALL = ensembleOf(3, 1, 2, 3);
@@ -272,8 +277,31 @@ class LeaderAdmissionsTest {
     @ValueSource(ints = {3, 5})
     void theAdmissionsThatAnEarlierReleaseKeptForFormerVotersEnd(int voters) {
         PeerFixture three = new PeerFixture(3, voters, diskOf(3, ensembleOf(3, 1, 2, 3, 4, 5)));
+        Admissions ofFormerVoter = ensembleOf(5, 1, 2, 3, 4, 5).admissions();
+        Admissions known = Claims.lastOf(three).provenance().admissions();
 
-        assertThat(Claims.lastOf(three).provenance()).isEqualTo(ALL);
+        assertThat(known.admit(new ServerId(5), 7).conflictsWith(ofFormerVoter)).isFalse();
+        assertThat(known).isEqualTo(ofFormerVoter.withVoters(ALL.admissions().voters()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aJoiningVoterIsAdmittedBeforeTheReconfigurationIsLoggedOrSent(boolean observes) {
+        PeerFixture two =
+                PeerFixture.reconfigurable(2, 2, diskOf(2, ensembleOf(2, 1, 2))).elected();
+        ScriptedLearner one = joins(two, 1);
+        ScriptedLearner three = empty(two, 3, directoryOf(3));
+        (observes ? three.ofObservers() : three).synchronizes(0, 0, Zxid.ZERO);
+        one.forwards(SESSION, 0, new Request.CreateSession(1000)).ack(z(2, 1));
+        two.forget();
+
+        Request add = new Request.Reconfig("server.3=h:5:6:participant;0.0.0.0:2003", null, null, -1);
+        Bytes data = new ForwardedRequest(SESSION, 1, add.opcode(), add.encode()).encode();
+        one.sends(new QuorumPacket(PacketType.REQUEST, -1, data, List.of(new Id("super", ""))));
+
+        assertThat(changesOf(one)).containsExactly(ensembleOf(2, 1, 2, 3));
+        assertThat(one.got()).containsSubsequence("PROVENANCE (0,0)", "PROPOSAL (2,2)");
+        assertThat(writesOf(two)).containsExactly("StoreConfiguration", "StoreAdmissions", "Append");
     }
 
     @Test

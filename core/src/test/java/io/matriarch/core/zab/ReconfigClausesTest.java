@@ -255,9 +255,10 @@ class ReconfigClausesTest {
         asks(line(4), null, null, -1);
         List<Effect> lane = leader.unstored();
         assertThat(lane.get(0)).isInstanceOf(Effect.StoreConfiguration.class);
-        assertThat(lane.get(1)).isInstanceOf(Effect.Append.class);
+        assertThat(lane.get(1)).isInstanceOf(Effect.StoreAdmissions.class);
+        assertThat(lane.get(2)).isInstanceOf(Effect.Append.class);
         one.ack(z(1, 2));
-        leader.stored(1);
+        leader.stored(2);
         assertThat(leader.status().lastCommitted()).isEqualTo(z(1, 1));
         two.ack(z(1, 2));
         assertThat(leader.status().lastCommitted()).as("1 and 2 of 3, but of 4").isEqualTo(z(1, 1));

@@ -49,6 +49,9 @@ final class CommitTracker {
 
     /** Receives the outcome of proposals. */
     interface Listener {
+        /** Called before a proposal is logged or sent. */
+        void proposing(Proposal proposal);
+
         /** Called for a proposal that a quorum has acknowledged, just before it is applied. */
         void committing(Proposal proposal);
 
@@ -89,6 +92,7 @@ final class CommitTracker {
         if (isReconfiguration) {
             reconfiguration = proposal;
         }
+        listener.proposing(proposal);
         history.append(proposal);
         links.propose(Proposal.packet(proposal.entry()));
     }

@@ -330,6 +330,13 @@ public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracke
         succession.committed();
     }
 
+    /** A server that has logged a proposal knows the admissions of its voters, including those that the proposal adds. */
+    @Override
+    public void proposing(Proposal proposal) {
+        zab.configurations().logged(proposal.txn());
+        discovery.admission().advance();
+    }
+
     @Override
     public void committing(Proposal proposal) {
         if (proposal.txn().header().type() == OpCode.CLOSE_SESSION) {

@@ -159,7 +159,9 @@ final class LearnerAdmission {
         return voter.equals(zab.self()) || (follower != null && follower.link.has(Capabilities.IDENTIFIES));
     }
 
-    /** Records the committed voters, and admits the followers that a reconfiguration makes voters. Called after each step. */
+    /**
+     * Records the committed voters, and admits the learners that a reconfiguration adds. Called before each proposal and after each step.
+     */
     void advance() {
         SortedSet<ServerId> current = zab.membership().ofCommitted().voters();
         if (!current.equals(voters) || !zab.verifier().voters().equals(activeVoters)) {
@@ -167,7 +169,7 @@ final class LearnerAdmission {
             activeVoters = zab.verifier().voters();
             guard.recordVoters(current);
             for (LearnerLink link : links.all()) {
-                if (!link.isObserver && !(link.state() instanceof LearnerState.Greeting)) {
+                if (!(link.state() instanceof LearnerState.Greeting)) {
                     admitIfVoter(link);
                 }
             }

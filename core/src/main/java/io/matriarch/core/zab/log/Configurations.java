@@ -46,7 +46,7 @@ public final class Configurations {
     }
 
     /** Called before a transaction is logged. A configuration in it becomes the last seen one. */
-    void logged(Txn txn) {
+    public void logged(Txn txn) {
         Configuration proposed = configurationIn(txn);
         if (proposed != null && proposed.version() > membership.committed().version()) {
             see(proposed);

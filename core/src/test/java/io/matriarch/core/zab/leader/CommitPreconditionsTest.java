@@ -42,6 +42,9 @@ class CommitPreconditionsTest {
                     new Leader(zab, false)),
             new CommitTracker.Listener() {
                 @Override
+                public void proposing(Proposal proposal) {}
+
+                @Override
                 public void committing(Proposal proposal) {}
 
                 @Override

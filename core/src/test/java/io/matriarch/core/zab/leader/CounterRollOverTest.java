@@ -53,6 +53,9 @@ class CounterRollOverTest {
     /** The disk of this server never answers. */
     private static final class NothingCommitted implements CommitTracker.Listener {
         @Override
+        public void proposing(Proposal proposal) {}
+
+        @Override
         public void committing(Proposal proposal) {
             throw new AssertionError(proposal);
         }
