@@ -269,10 +269,7 @@ final class HostLinks {
 
     private static Bytes encoded(SnapshotPiece piece) {
         JuteWriter out = new JuteWriter();
-        SnapshotEncoder.encode(piece, out);
-        if (piece instanceof SnapshotPiece.End) {
-            SnapshotEncoder.encodeSignature(out);
-        }
+        SnapshotEncoder.encodeForWire(piece, out);
         return out.toBytes();
     }
 
