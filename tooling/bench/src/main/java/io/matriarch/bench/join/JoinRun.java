@@ -57,7 +57,7 @@ record JoinRun(
         }
     }
 
-    /** Starts all servers from the snapshot, kills servers 1 and 2, and measures how server 1 gets the data back into an empty directory. */
+    /** Starts all servers from the snapshot, kills servers 1 and 2, and measures how server 1 gets the data back after a wipe. */
     static JoinRun measureWithoutLeader(EnsembleOptions options, GeneratedSnapshot snapshot)
             throws IOException, InterruptedException {
         try (EnsembleProcess ensemble = EnsembleProcess.create(options)) {
