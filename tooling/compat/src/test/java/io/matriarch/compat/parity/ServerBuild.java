@@ -22,7 +22,8 @@ record ServerBuild(String name, Optional<Path> launcher, List<String> jvmFlags) 
             "-XX:Tier3InvocationThreshold=2000",
             "-XX:Tier3MinInvocationThreshold=1000",
             "-XX:Tier3CompileThreshold=10000",
-            "-XX:Tier3BackEdgeThreshold=20000");
+            "-XX:Tier3BackEdgeThreshold=20000",
+            "-Dmatriarch.rehearsal=false"); // the warm-up only serves the compiler
 
     /** Returns ZooKeeper with the options of zkServer.sh. JMX is off, as with {@code JMXDISABLE=true}, which makes a start cheaper. */
     static ServerBuild zooKeeper(String name, List<String> moreFlags) {
