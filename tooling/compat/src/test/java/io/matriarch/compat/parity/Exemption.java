@@ -29,7 +29,9 @@ enum Exemption {
     /** A reconfiguration meets a slow disk. Excuses the fsyncs that ZooKeeper omits, for the writes that need that disk. */
     MEMBERSHIP_FSYNCS("membership-fsyncs"),
     /** A server has no quorum. Excuses missing reads for as long as ZooKeeper answered reads there without accepting a write. */
-    CUT_OFF_SERVER("cut-off-server");
+    CUT_OFF_SERVER("cut-off-server"),
+    /** A burst fills the links that the leader needs for a quorum. Excuses its missing reads while ZooKeeper's accepted no write. */
+    SATURATED_QUORUM("saturated-quorum");
 
     private static final double UNLIMITED = Double.POSITIVE_INFINITY;
 
@@ -67,6 +69,10 @@ enum Exemption {
                         : 0;
             case MEMBERSHIP_FSYNCS -> outcome.isDowntime() ? membershipFsyncs(outcome, step) : 0;
             case CUT_OFF_SERVER -> cutOffServer(outcome, step, zooKeeper, index);
+            case SATURATED_QUORUM ->
+                outcome == NO_READS_AT_LEADER && step.saturatesQuorum()
+                        ? Math.max(0, zooKeeper.value(NO_WRITES_AT_LEADER, index) - zooKeeper.value(outcome, index))
+                        : 0;
         };
     }
 

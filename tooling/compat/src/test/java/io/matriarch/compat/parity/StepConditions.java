@@ -87,8 +87,20 @@ record StepConditions(Topology topology, int voters, List<OperatorEvent> events,
 
     /** Returns whether the voters that remain are too few for a quorum at some time. A rollout takes one voter at a time. */
     boolean losesQuorum() {
+        return losesQuorumWithout(List.of());
+    }
+
+    /** Returns whether a burst meets slow links without which the leader has no quorum. */
+    boolean saturatesQuorum() {
+        List<OperatorEvent> slow = atVoters(EventKind.SLOW_LINK).toList();
+        return all(EventKind.BURST).findAny().isPresent()
+                && !slow.isEmpty()
+                && (slow.stream().anyMatch(link -> role(link).equals("leader")) || losesQuorumWithout(slow));
+    }
+
+    private boolean losesQuorumWithout(List<OperatorEvent> more) {
         long away = Stream.concat(
-                        outages().stream(),
+                        Stream.concat(outages().stream(), more.stream()),
                         atVoters(EventKind.RESTART, EventKind.REPLACE_DISK, EventKind.CHANGE_ADDRESS))
                 .map(StepConditions::role)
                 .distinct()
