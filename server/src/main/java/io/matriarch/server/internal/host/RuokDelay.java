@@ -32,12 +32,12 @@ final class RuokDelay {
         DONE;
 
         static Progress of(PeerStatus status, boolean isResolvingMembers) {
-            if (status.isStandalone() || status.currentEpoch() > 0) {
-                return DONE;
-            }
             // The members may list an added server only after the rollout that waits for this response.
             IntegrityStatus integrity = status.integrity();
-            boolean hasSource = status.leader() != null || (integrity.isEmptyMember() && !integrity.isAdded());
+            if (status.isStandalone() || status.currentEpoch() > 0 || integrity.isAdded()) {
+                return DONE;
+            }
+            boolean hasSource = status.leader() != null || integrity.isEmptyMember();
             return hasSource || isResolvingMembers ? FETCHING : IDLE;
         }
     }
