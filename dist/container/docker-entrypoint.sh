@@ -123,11 +123,13 @@ log_directory() {
         echo "$ZOO_DATA_LOG_DIR"
     fi
 }
-# Whether ZooKeeper has run on the data directory, and its log directory is gone. The server detects the loss of a log that it has used.
+# Whether ZooKeeper has run on the data directory, and its log directory is gone. The server detects the loss of a log that it has used,
+# and a restored directory, which has an ensembleId, needs no log.
 has_lost_log() {
     [[ ${ZOO_CFG_EXTRA:-} != *dataLogDir=* ]] || return 1
     [ -f "$myid" ] && [ -n "$(find "$ZOO_DATA_DIR/version-2/" -maxdepth 1 -name 'snapshot.*' 2> /dev/null)" ] &&
-        [ ! -e "$ZOO_DATA_DIR/matriarch.lock" ] && [ ! -d "$ZOO_DATA_LOG_DIR/version-2" ] && ! has_log "$ZOO_DATA_DIR"
+        [ ! -e "$ZOO_DATA_DIR/matriarch.lock" ] && [ ! -e "$ZOO_DATA_DIR/version-2/ensembleId" ] &&
+        [ ! -d "$ZOO_DATA_LOG_DIR/version-2" ] && ! has_log "$ZOO_DATA_DIR"
 }
 
 config=$ZOO_CONF_DIR/zoo.cfg

@@ -53,7 +53,7 @@
 {{- end }}
 {{- range $place, $text := $texts }}
 {{- with regexFind $key (trimPrefix "-D" $text) }}
-{{- $property := eq $place "config" | ternary (print "zookeeper." .) . }}
+{{- $property := eq $place "config" | ternary (print "zookeeper." (trimPrefix "zookeeper." .)) . }}
 {{- $fix := printf "set a variable NAME from it with extraEnv and valueFrom, and put -D%s=$(NAME) in jvmOptions" $property }}
 {{- if hasSuffix "Store.password" . }}
 {{- $fix = printf "mount it with extraVolumes and extraVolumeMounts, and set %sPath=FILE instead" . }}

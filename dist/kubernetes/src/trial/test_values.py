@@ -71,6 +71,7 @@ class ValuesTest(unittest.TestCase):
             "login.secret=login,config=enforce.auth.enabled=false": "login.required",
             "config=ssl.keyStore.password=hunter2": "ssl.keyStore.passwordPath",
             "config= DigestAuthenticationProvider.superDigest super:hunter2": "-Dzookeeper.DigestAuthenticationProvider.superDigest=$(",
+            "config=zookeeper.DigestAuthenticationProvider.superDigest=super:hunter2": " -Dzookeeper.DigestAuthenticationProvider.",
             "jvmOptions={-Dzookeeper.SASLAuthenticationProvider.superPassword=hunter2}": "valueFrom",
             "extraEnv[0].name=SERVER_JVMFLAGS,extraEnv[0].value=-Djavax.net.ssl.keyStorePassword=hunter2": "SERVER_JVMFLAGS",
             "heapMegabytes=1024": "1152Mi",

@@ -105,6 +105,7 @@ class EntryPointTest {
         "DATA/myid DATA/version-2/log.1, ZOO_MY_ID=1,                0",
         "DATA/myid DATA/matriarch.lock,  ZOO_MY_ID=1,                0",
         "DATA/myid,                      ZOO_CFG_EXTRA=dataLogDir=a, 0",
+        "DATA/myid DATA/version-2/ensembleId, ZOO_MY_ID=1,           0",
         "DATA/restored,                  ZOO_MY_ID=1,                0"
     })
     void zooKeepersSnapshotsWithoutTheirLogVolume_areRefused(String files, String variable, int exitCode)
