@@ -146,7 +146,7 @@ public final class LinkHeartbeats {
         if (beforeRound == null && !outstanding.isEmpty()) {
             long sentNanos = outstanding.getLast().sentNanos;
             int shortest = Math.min(limits.heartbeat().minMillis(), limits.syncMillis());
-            beforeRound = new Beat(round, sentNanos, boundAfter(sentNanos, shortest));
+            beforeRound = new Beat(round, sentNanos, readsUntil(sentNanos, shortest));
         }
     }
 
@@ -162,14 +162,18 @@ public final class LinkHeartbeats {
 
     /**
      * The time until which the learner confirms the leader's reads. It is never longer than a short timeout, even if the learner was given
-     * a long one, because a learner that restarts or loses its connection does not stay.
+     * a long one, because the next leader waits for this time after the learner has restarted or lost its connection.
      */
     long confirmedUntilNanos() {
-        long recent = boundAfter(confirmedNanos, timeoutMillis());
+        long recent = readsUntil(confirmedNanos, timeoutMillis());
         long until = !isBound ? confirmedNanos : recent - boundNanos < 0 ? recent : boundNanos;
         return receivedWithRound != null && receivedWithRound.boundNanos - until > 0
                 ? receivedWithRound.boundNanos
                 : until;
+    }
+
+    private static long readsUntil(long sentNanos, int timeoutMillis) {
+        return boundAfter(sentNanos, Math.min(timeoutMillis, HeartbeatConfig.MAX_PROMISE_MILLIS));
     }
 
     static long boundAfter(long sentNanos, int timeoutMillis) {

@@ -3,6 +3,7 @@ package io.matriarch.core.zab.role;
 import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.port.Now;
 import io.matriarch.core.port.TraceEvent;
+import io.matriarch.core.zab.HeartbeatConfig;
 import io.matriarch.core.zab.Limits;
 import io.matriarch.core.zab.log.Epochs;
 import io.matriarch.wire.ServerId;
@@ -33,7 +34,8 @@ public final class LeasePromise {
     private @Nullable Runnable waiting;
 
     LeasePromise(Limits limits, StepClock clock, Epochs epochs, EffectSink out) {
-        this.maxMillis = Math.min(limits.heartbeat().maxMillis(), limits.syncMillis());
+        this.maxMillis =
+                limits.heartbeat().isEnabled() ? Math.min(HeartbeatConfig.MAX_PROMISE_MILLIS, limits.syncMillis()) : 0;
         this.clock = clock;
         this.epochs = epochs;
         this.out = out;

@@ -24,6 +24,18 @@ class LinkHeartbeatsTest {
         assertThat(heartbeats.typicalTimeoutMillis()).isEqualTo(timeoutMillis);
     }
 
+    /** The learner does not know the leader's settings after a restart. */
+    @Test
+    void aLongTimeoutDoesNotExtendTheReadLease() {
+        LinkHeartbeats heartbeats =
+                new LinkHeartbeats(Limits.ofTicks(2000, 10, 5).withHeartbeat(new HeartbeatConfig(2000, 4000)));
+        heartbeats.sent(1, 0, 4000);
+        heartbeats.roundBegun(1);
+        heartbeats.roundEchoed(1);
+        heartbeats.echoed(1, MILLI);
+        assertThat(heartbeats.confirmedUntilNanos()).isEqualTo(600 * MILLI);
+    }
+
     @Test
     void theLearnerStaysForOneAndAHalfTypicalLatencies() {
         LinkHeartbeats heartbeats =
