@@ -17,13 +17,17 @@ import java.util.stream.Stream;
 record ServerBuild(String name, Optional<Path> launcher, List<String> jvmFlags) {
     static final String REFERENCE = "zookeeper";
 
-    private static final List<String> LIGHT_JIT = List.of(
-            "-XX:TieredStopAtLevel=1",
+    private static final String FIRST_TIER_ONLY = "-XX:TieredStopAtLevel=1";
+
+    private static final List<String> LIGHT_ZOOKEEPER = List.of(
+            FIRST_TIER_ONLY,
             "-XX:Tier3InvocationThreshold=2000",
             "-XX:Tier3MinInvocationThreshold=1000",
             "-XX:Tier3CompileThreshold=10000",
-            "-XX:Tier3BackEdgeThreshold=20000",
-            "-Dmatriarch.rehearsal=false"); // the warm-up only serves the compiler
+            "-XX:Tier3BackEdgeThreshold=20000");
+
+    /** The launcher multiplies the thresholds for the JDK's code, so higher ones would leave TLS in the interpreter. */
+    private static final List<String> LIGHT_MATRIARCH = List.of(FIRST_TIER_ONLY, "-Dmatriarch.rehearsal=false");
 
     /** Returns ZooKeeper with the options of zkServer.sh. JMX is off, as with {@code JMXDISABLE=true}, which makes a start cheaper. */
     static ServerBuild zooKeeper(String name, List<String> moreFlags) {
@@ -55,14 +59,13 @@ record ServerBuild(String name, Optional<Path> launcher, List<String> jvmFlags) 
 
     /** Returns a copy whose JVM compiles little. The servers need less CPU time, but not that of production. */
     ServerBuild withLightJit() {
+        List<String> light = launcher.isPresent() ? LIGHT_MATRIARCH : LIGHT_ZOOKEEPER;
         return new ServerBuild(
-                name,
-                launcher,
-                Stream.concat(jvmFlags.stream(), LIGHT_JIT.stream()).toList());
+                name, launcher, Stream.concat(jvmFlags.stream(), light.stream()).toList());
     }
 
     boolean hasLightJit() {
-        return jvmFlags.containsAll(LIGHT_JIT);
+        return jvmFlags.contains(FIRST_TIER_ONLY);
     }
 
     EnsembleOptions options(Path directory, int count) {
