@@ -30,7 +30,7 @@ enum Exemption {
     MEMBERSHIP_FSYNCS("membership-fsyncs"),
     /** A server has no quorum. Excuses missing reads for as long as ZooKeeper answered reads there without accepting a write. */
     CUT_OFF_SERVER("cut-off-server"),
-    /** A burst fills the links that the leader needs for a quorum. Excuses its missing reads while ZooKeeper's accepted no write. */
+    /** A burst fills the links that the leader needs for a quorum. Excuses its missing reads until the burst has passed. */
     SATURATED_QUORUM("saturated-quorum");
 
     private static final double UNLIMITED = Double.POSITIVE_INFINITY;
@@ -69,10 +69,7 @@ enum Exemption {
                         : 0;
             case MEMBERSHIP_FSYNCS -> outcome.isDowntime() ? membershipFsyncs(outcome, step) : 0;
             case CUT_OFF_SERVER -> cutOffServer(outcome, step, zooKeeper, index);
-            case SATURATED_QUORUM ->
-                outcome == NO_READS_AT_LEADER && step.saturatesQuorum()
-                        ? Math.max(0, zooKeeper.value(NO_WRITES_AT_LEADER, index) - zooKeeper.value(outcome, index))
-                        : 0;
+            case SATURATED_QUORUM -> outcome == NO_READS_AT_LEADER ? step.saturatedSeconds() : 0;
         };
     }
 

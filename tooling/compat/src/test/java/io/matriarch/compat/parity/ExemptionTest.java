@@ -185,19 +185,18 @@ class ExemptionTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            3 | NO_READS_AT_LEADER  | 6 | slow-link(at=leader,for=9,kbit=1000,millis=0) + burst(kb=2000)
+            3 | NO_READS_AT_LEADER  | 9 | slow-link(at=leader,for=9,kbit=1000,millis=0) + burst(kb=2000)
+            3 | NO_READS_AT_LEADER  | 6 | slow-link(at=leader,for=9,kbit=8000,millis=0) + burst(kb=2000)
             3 | NO_READS_AT_OTHERS  | 0 | slow-link(at=leader,for=9,kbit=1000,millis=0) + burst(kb=2000)
             3 | NO_WRITES_AT_LEADER | 0 | slow-link(at=leader,for=9,kbit=1000,millis=0) + burst(kb=2000)
             3 | NO_READS_AT_LEADER  | 0 | slow-link(at=leader,for=9,kbit=1000,millis=0)
             3 | NO_READS_AT_LEADER  | 0 | slow-link(at=follower,for=9,kbit=1000,millis=0) + burst(kb=2000)
-            3 | NO_READS_AT_LEADER  | 6 | slow-link(at=follower,for=9,kbit=1000,millis=0) + burst(kb=2000) + kill(at=other,for=9)
+            3 | NO_READS_AT_LEADER  | 2 | slow-link(at=follower,for=9,kbit=8000,millis=0) + burst(kb=2000) + kill(at=other,for=9)
             5 | NO_READS_AT_LEADER  | 0 | slow-link(at=follower,for=9,kbit=1000,millis=0) + burst(kb=2000) + kill(at=other,for=9)
             """)
-    void saturatedQuorum_excusesOnlyTheLeadersReadsWhileZooKeeperCouldNotCommit(
+    void saturatedQuorum_excusesOnlyTheLeadersReadsUntilTheBurstHasPassed(
             int voters, UserOutcome outcome, double seconds, String events) {
-        Map<UserOutcome, Double> downtime =
-                Map.of(NO_WRITES_AT_LEADER, 7.0, NO_WRITES_AT_OTHERS, 7.0, NO_READS_AT_LEADER, 1.0);
-        assertThat(inLastStep(Exemption.SATURATED_QUORUM, outcome, trial(voters, "zoo.cfg: " + events, downtime)))
+        assertThat(inLastStep(Exemption.SATURATED_QUORUM, outcome, trial(voters, "zoo.cfg: " + events, Map.of())))
                 .isEqualTo(seconds);
     }
 

@@ -90,12 +90,22 @@ record StepConditions(Topology topology, int voters, List<OperatorEvent> events,
         return losesQuorumWithout(List.of());
     }
 
-    /** Returns whether a burst meets slow links without which the leader has no quorum. */
-    boolean saturatesQuorum() {
+    /** Returns the time for which bursts fill the slow links without which the leader has no quorum. */
+    double saturatedSeconds() {
         List<OperatorEvent> slow = atVoters(EventKind.SLOW_LINK).toList();
-        return all(EventKind.BURST).findAny().isPresent()
-                && !slow.isEmpty()
-                && (slow.stream().anyMatch(link -> role(link).equals("leader")) || losesQuorumWithout(slow));
+        double kilobits = 8.0
+                * all(EventKind.BURST)
+                        .mapToInt(burst -> burst.number(EventParameter.KB))
+                        .sum();
+        return slow.stream()
+                .filter(link -> role(link).equals("leader") || losesQuorumWithout(slow))
+                .mapToDouble(link -> {
+                    int copies = role(link).equals("leader") ? voters - 1 + topology.observers() : 1;
+                    return Math.min(
+                            link.number(EventParameter.FOR), copies * kilobits / link.number(EventParameter.KBIT));
+                })
+                .max()
+                .orElse(0);
     }
 
     private boolean losesQuorumWithout(List<OperatorEvent> more) {

@@ -120,7 +120,8 @@ final class TrialEnsemble implements AutoCloseable {
         EnsembleOptions tls = EnsembleOptions.of(host.directory(), List.of());
         Path key = fixtures.keyStore("server" + host.id());
         if (topology.tls() != Topology.Tls.NONE) {
-            tls = fixtures.tls().withQuorumKey(tls, key);
+            // ZooKeeper 3.9's default, without which the members refuse a new server until they list it.
+            tls = fixtures.tls().withQuorumKey(tls, key).withSetting("ssl.quorum.allowReverseDnsLookup", "true");
         }
         if (topology.tls() == Topology.Tls.ALL) {
             tls = fixtures.tls()
