@@ -14,9 +14,6 @@ public record HeartbeatConfig(int minMillis, int maxMillis) {
     /** Replaces a silent leader within a second, and tolerates stalls of a few hundred milliseconds. */
     public static final HeartbeatConfig DEFAULT = new HeartbeatConfig(400, 800);
 
-    /** The longest time for which a leader may count a follower for reads. It is no setting, because all servers must agree on it. */
-    public static final int MAX_PROMISE_MILLIS = 800;
-
     /** The number of heartbeats per minimum timeout. */
     public static final int BEATS = 4;
 

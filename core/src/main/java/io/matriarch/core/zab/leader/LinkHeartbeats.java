@@ -2,6 +2,7 @@ package io.matriarch.core.zab.leader;
 
 import io.matriarch.core.zab.HeartbeatConfig;
 import io.matriarch.core.zab.Limits;
+import io.matriarch.core.zab.role.LeasePromise;
 import io.matriarch.core.zab.role.TypicalDelay;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -173,7 +174,7 @@ public final class LinkHeartbeats {
     }
 
     private static long readsUntil(long sentNanos, int timeoutMillis) {
-        return boundAfter(sentNanos, Math.min(timeoutMillis, HeartbeatConfig.MAX_PROMISE_MILLIS));
+        return boundAfter(sentNanos, Math.min(timeoutMillis, LeasePromise.MAX_MILLIS));
     }
 
     static long boundAfter(long sentNanos, int timeoutMillis) {

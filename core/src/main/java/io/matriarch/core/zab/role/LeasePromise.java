@@ -3,7 +3,6 @@ package io.matriarch.core.zab.role;
 import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.port.Now;
 import io.matriarch.core.port.TraceEvent;
-import io.matriarch.core.zab.HeartbeatConfig;
 import io.matriarch.core.zab.Limits;
 import io.matriarch.core.zab.log.Epochs;
 import io.matriarch.wire.ServerId;
@@ -21,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * election or the synchronization, only the acknowledgment of NEWLEADER. It ends early if the leader is known to be gone, as after a crash.
  */
 public final class LeasePromise {
+    /** The longest time for which a leader may count a follower for reads. It is no setting, because all servers must agree on it. */
+    public static final int MAX_MILLIS = 800;
+
     private final int maxMillis;
     private final StepClock clock;
     private final Epochs epochs;
@@ -34,8 +36,7 @@ public final class LeasePromise {
     private @Nullable Runnable waiting;
 
     LeasePromise(Limits limits, StepClock clock, Epochs epochs, EffectSink out) {
-        this.maxMillis =
-                limits.heartbeat().isEnabled() ? Math.min(HeartbeatConfig.MAX_PROMISE_MILLIS, limits.syncMillis()) : 0;
+        this.maxMillis = limits.heartbeat().isEnabled() ? Math.min(MAX_MILLIS, limits.syncMillis()) : 0;
         this.clock = clock;
         this.epochs = epochs;
         this.out = out;
