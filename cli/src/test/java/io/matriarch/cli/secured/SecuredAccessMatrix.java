@@ -472,7 +472,7 @@ class SecuredAccessMatrix extends SecuredFixture {
 
         Object[] source = {"--yes", "--at", "latest", "--from", backup, "--save-dir", ensemble.directory};
         assertRefused(stranger.attempt("restore --path " + path, source), "permission|denied");
-        assertRefused(owner.attempt("restore --no-wait", source), "permission|denied|administrator");
+        assertRefused(owner.attempt("restore --no-wait", source), "permission|denied|superuser");
         String url = ensemble.adminUrl(ensemble.leader()) + "/commands/";
         owner.send("POST", url + "restore", admin.get(url + "snapshot").ok()).assertRefused();
         assertThat(ensemble.read(path)).isNull();
