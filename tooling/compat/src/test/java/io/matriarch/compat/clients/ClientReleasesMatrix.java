@@ -43,13 +43,15 @@ class ClientReleasesMatrix {
     /** The references that the library follows only after a check of {@code ClientFeature}, or for an optional warm-up. */
     private static final List<String> SINCE_3_6 = List.of(
             "CampaignClient AsyncCallback$EphemeralsCallback",
-            "CampaignClient ZooKeeper getEphemerals",
             "FailoverWarmUp PathParentIterator",
             "FailoverWarmUp PathParentIterator asIterable",
             "FailoverWarmUp PathParentIterator forAll",
+            "Requests AsyncCallback$EphemeralsCallback",
+            "Requests AsyncCallback$EphemeralsCallback processResult",
+            "Requests ZooKeeper addWatch",
+            "Requests ZooKeeper getEphemerals",
             "WatchScope AddWatchMode",
-            "WatchScope AddWatchMode PERSISTENT_RECURSIVE",
-            "WatchScope ZooKeeper addWatch");
+            "WatchScope AddWatchMode PERSISTENT_RECURSIVE");
 
     @RegisterExtension
     static final Servers SERVERS = Servers.onDemand();
