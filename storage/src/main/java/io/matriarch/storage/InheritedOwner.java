@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileAttribute;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -40,7 +41,8 @@ public final class InheritedOwner {
             while (Files.exists(directory.resolveSibling(prefix + number))) {
                 number++;
             }
-            Files.move(directory, directory.resolveSibling(prefix + number));
+            // Without this option, the JDK refuses to rename a directory that the user cannot write to.
+            Files.move(directory, directory.resolveSibling(prefix + number), StandardCopyOption.ATOMIC_MOVE);
         }
         if (!Files.isDirectory(directory)) {
             inherit(Files.createDirectory(directory));
