@@ -3,7 +3,6 @@ package io.matriarch.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.matriarch.core.port.TraceEvent;
 import io.matriarch.junit.Smoke;
 import io.matriarch.junit.VerifyTier;
 import java.io.IOException;
@@ -14,8 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
@@ -132,8 +129,9 @@ class TestEnsembleTest {
             TestServer leader = ensemble.leader();
             ensemble.servers().stream().filter(server -> server != leader).forEach(TestServer::kill);
             assertThat(srvr(leader.clientPort()))
-                    .satisfiesAnyOf(text -> assertThat(text).contains("Mode: leader"), text -> assertThat(text)
-                            .startsWith("This ZooKeeper instance is not currently serving"));
+                    .satisfiesAnyOf(
+                            text -> assertThat(text).contains("Mode: leader"),
+                            text -> assertThat(text).startsWith("This ZooKeeper instance is not currently serving"));
             ensemble.servers().forEach(TestServer::start);
             ensemble.awaitServing(TIMEOUT);
             try (Client client = Client.connect(ensemble.connectString())) {
@@ -168,16 +166,15 @@ class TestEnsembleTest {
             for (int i = 0; i < 600; i++) {
                 create(client, "/n" + i, "x".repeat(20_000), CreateMode.PERSISTENT);
             }
-            Queue<TraceEvent> traces = new ConcurrentLinkedQueue<>();
-            ensemble.leader().server().orElseThrow().addTraceListener(traces::add);
             deleteDatabase(follower);
             follower.start();
             ensemble.awaitServing(TIMEOUT);
 
-            assertThat(traces)
-                    .anyMatch(trace -> trace instanceof TraceEvent.LearnerSynced synced
-                            && synced.how().equals("SNAP")
-                            && synced.learner().value() == follower.sid());
+            // The snapshot comes from the leader, or as a provisional copy if the election takes longer than 50 ms.
+            long lastZxid = client.zk().exists("/n599", false).getCzxid();
+            assertThat(follower.dataDir().resolve("version-2").toFile().list())
+                    .contains("snapshot." + Long.toHexString(lastZxid))
+                    .noneMatch(name -> name.startsWith("log.") && Long.parseLong(name.substring(4), 16) <= lastZxid);
             try (Client reader = Client.connect(follower.connectString())) {
                 assertThat(text(reader, "/n599")).hasSize(20_000);
                 assertThat(reader.zk().getChildren("/", false)).hasSize(601);
