@@ -59,10 +59,13 @@
   </modules>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- Time limit in seconds for the unit tests of one module, because some hangs cannot be interrupted. -->
     <surefire.timeout>1200</surefire.timeout>
+    <!-- Failsafe itself ignores -DskipTests. -->
+    <skipTests>false</skipTests>
+    <skipITs>${skipTests}</skipITs>
     <!-- For agents of other plugins; empty unless -Pcoverage. -->
     <argLine/>
     <!-- Options of the test JVMs, which a module can override. The JVMs are too short-lived to repay the optimizing compiler (C2). -->
@@ -94,7 +97,7 @@
 
     <netty.version>4.2.22.Final</netty.version>
     <picocli.version>4.7.7</picocli.version>
-    <jline.version>3.30.17</jline.version>
+    <jline.version>4.7.1</jline.version>
     <diffutils.version>4.18</diffutils.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -111,7 +114,7 @@
     <kerby.version>2.1.2</kerby.version>
     <curator.version>5.9.0</curator.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <micrometer.version>1.16.10</micrometer.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <spring-boot.former>3.5.16</spring-boot.former>
     <spring-boot.current>4.2.1</spring-boot.current>
     <!-- The versions that go with those of Spring Boot. -->
@@ -123,26 +126,26 @@
     <spring-amqp.current>4.2.1</spring-amqp.current>
     <kafka.former>3.9.2</kafka.former>
     <kafka.current>4.4.0</kafka.current>
-    <hikari.version>6.3.0</hikari.version>
-    <postgresql.version>42.7.13</postgresql.version>
-    <mariadb.version>3.5.3</mariadb.version>
-    <activemq.version>6.1.8</activemq.version>
+    <hikari.version>7.1.0</hikari.version>
+    <postgresql.version>42.7.15</postgresql.version>
+    <mariadb.version>4.0.0</mariadb.version>
+    <activemq.version>6.4.1</activemq.version>
     <jakarta-jms.version>3.1.0</jakarta-jms.version>
     <jakarta-servlet.version>6.1.0</jakarta-servlet.version>
-    <shedlock.version>6.10.0</shedlock.version>
+    <shedlock.version>7.6.0</shedlock.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <kubernetes-client.version>27.0.1</kubernetes-client.version>
     <snakeyaml.version>2.7</snakeyaml.version>
     <asm.version>9.11.1</asm.version>
     <jmh.version>1.37</jmh.version>
-    <junit.version>5.14.5</junit.version>
+    <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <bytebuddy.version>1.18.17</bytebuddy.version>
+    <bytebuddy.version>1.18.18</bytebuddy.version>
     <archunit.version>1.5.1</archunit.version>
     <awaitility.version>4.4.1</awaitility.version>
-    <errorprone.version>2.42.0</errorprone.version>
+    <errorprone.version>2.54.0</errorprone.version>
     <nullaway.version>0.14.4</nullaway.version>
-    <palantir.version>2.80.0</palantir.version>
+    <palantir.version>2.103.0</palantir.version>
   </properties>
 
   <dependencyManagement>
@@ -176,7 +179,7 @@
       <dependency><groupId>org.mariadb.jdbc</groupId><artifactId>mariadb-java-client</artifactId><version>${mariadb.version}</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
       <dependency><groupId>org.jline</groupId><artifactId>jline-reader</artifactId><version>${jline.version}</version></dependency>
-      <dependency><groupId>org.jline</groupId><artifactId>jline-terminal-jni</artifactId><version>${jline.version}</version></dependency>
+      <dependency><groupId>org.jline</groupId><artifactId>jline-terminal-ffm</artifactId><version>${jline.version}</version></dependency>
       <dependency><groupId>io.github.java-diff-utils</groupId><artifactId>java-diff-utils</artifactId><version>${diffutils.version}</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version></dependency>
@@ -212,17 +215,17 @@
     <pluginManagement>
       <plugins>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.3.1</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId><version>3.4.2</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-install-plugin</artifactId><version>3.1.4</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-deploy-plugin</artifactId><version>3.1.4</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-site-plugin</artifactId><version>3.21.0</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.8.1</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId><version>3.1.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId><version>3.5.1</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-install-plugin</artifactId><version>3.2.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-deploy-plugin</artifactId><version>3.2.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-site-plugin</artifactId><version>3.22.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId><version>3.2.0</version></plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.5.6</version>
+          <version>3.7.0</version>
           <configuration>
             <environmentVariables><XDG_CONFIG_HOME>${project.build.directory}/config</XDG_CONFIG_HOME></environmentVariables>
             <excludedEnvironmentVariables>MATRIARCH_CONTEXT</excludedEnvironmentVariables>
@@ -231,7 +234,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.14.1</version>
+          <version>3.16.0</version>
           <configuration>
             <showWarnings>true</showWarnings>
             <parameters>true</parameters>
@@ -242,7 +245,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.6</version>
+          <version>3.7.0</version>
           <configuration>
             <trimStackTrace>false</trimStackTrace>
             <argLine>@{argLine} -ea ${test.jvm.compiler} ${test.jvm.memory} ${test.jvm.options}</argLine>
@@ -284,7 +287,7 @@
           <!-- Runs Maven on a project that must not inherit from this one. -->
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-invoker-plugin</artifactId>
-          <version>3.9.1</version>
+          <version>3.11.0</version>
           <configuration>
             <cloneProjectsTo>${project.build.directory}/invoked</cloneProjectsTo>
             <cloneClean>true</cloneClean>
@@ -296,7 +299,7 @@
           <!-- For modules whose tests mostly wait: sets test.parallelism to the module's test.perCpu times the CPUs, from 1 to 8. -->
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>build-helper-maven-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.9.1</version>
           <executions>
             <execution>
               <id>count-cpus</id>
@@ -351,7 +354,7 @@
           <!-- Installed POMs have resolved versions and no parent. -->
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>flatten-maven-plugin</artifactId>
-          <version>1.8.0</version>
+          <version>1.10.2</version>
           <configuration>
             <flattenMode>oss</flattenMode>
             <outputDirectory>${project.build.directory}</outputDirectory>
@@ -364,7 +367,7 @@
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>2.46.1</version>
+          <version>3.12.0</version>
           <configuration>
             <java>
               <includes><include>src/*/java/**/*.java</include></includes>
@@ -385,6 +388,23 @@
     </resources>
     <plugins>
       <plugin><groupId>org.codehaus.mojo</groupId><artifactId>flatten-maven-plugin</artifactId></plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.8.0</version>
+        <inherited>false</inherited>
+        <executions>
+          <execution>
+            <goals><goal>enforce</goal></goals>
+            <configuration>
+              <rules>
+                <requireJavaVersion><version>${maven.compiler.release}</version></requireJavaVersion>
+                <requireMavenVersion><version>3.10</version></requireMavenVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 
@@ -414,7 +434,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-source-plugin</artifactId>
-            <version>3.4.0</version>
+            <version>3.5.0</version>
             <executions><execution><id>sources</id><goals><goal>jar-no-fork</goal></goals></execution></executions>
           </plugin>
           <plugin>

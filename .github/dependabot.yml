@@ -12,15 +12,10 @@ updates:
         update-types: [minor, patch]
     ignore:
       - dependency-name: "io.matriarch:*"
-      # Later releases require Java 21.
-      - dependency-name: "com.google.errorprone:*"
-        versions: ["[2.43,)"]
       # The version that ZooKeeper ships, so that its tools print the same usage.
       - dependency-name: "commons-cli:commons-cli"
-      # The starter and the test kit are compiled against the oldest major version that they support.
+      # The starter is compiled against the oldest major version that it supports.
       - dependency-name: "org.springframework.*"
-        update-types: ["version-update:semver-major"]
-      - dependency-name: "org.junit*"
         update-types: ["version-update:semver-major"]
       # The launcher's jar patches ZooKeeper's classes, so a new release line needs a decision.
       - dependency-name: "org.apache.zookeeper:*"

@@ -17,7 +17,6 @@
     -->
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <skipTests>false</skipTests>
   </properties>
 
   <dependencies>

@@ -31,15 +31,16 @@ case ${1:-} in
         ;;
     node)
         bin=$tools/node/node_modules/.bin
-        if [ ! -x "$bin/tsc" ]; then
-            mkdir -p "$tools/node"
-            npm install --silent --ignore-scripts --prefix "$tools/node" eslint@8.57.1 typescript@5.6.3 @types/node@20.16.11 ||
-                skip "cannot install ESLint and TypeScript; install Node.js with npm"
-        fi
-        echo '{"extends": "eslint:recommended", "env": {"node": true, "es2022": true}}' > "$tools/node/eslint.json"
-        "$bin/eslint" --no-eslintrc --config "$tools/node/eslint.json" "$examples/node"
-        "$bin/tsc" --noEmit --allowJs --checkJs --strict --target es2022 --module node16 --skipLibCheck \
-            --typeRoots "$tools/node/node_modules/@types" --types node "$examples"/node/*.js
+        mkdir -p "$tools/node"
+        npm install --silent --ignore-scripts --prefer-offline --prefix "$tools/node" \
+            eslint@10.17.0 @eslint/js@10.0.1 globals@17.16.0 typescript@7.1.2 @types/node@26.6.13 ||
+            skip "cannot install ESLint and TypeScript; install Node.js 26 with npm"
+        echo 'module.exports = [require("@eslint/js").configs.recommended, {languageOptions: {globals: require("globals").node}}];' \
+            > "$tools/node/eslint.config.cjs"
+        cd "$examples/node"
+        "$bin/eslint" --config "$tools/node/eslint.config.cjs" .
+        "$bin/tsc" --noEmit --allowJs --checkJs --strict --target esnext --module nodenext --skipLibCheck \
+            --typeRoots "$tools/node/node_modules/@types" --types node ./*.js
         ;;
     *)
         echo "usage: lint.sh python|go|node" >&2

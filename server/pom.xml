@@ -36,9 +36,6 @@
   </dependencies>
 
   <build>
-    <resources>
-      <resource><directory>src/main/resources</directory><filtering>true</filtering></resource>
-    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -46,14 +43,13 @@
         <executions>
           <execution>
             <!--
-              Sets source.commit ("HASH EPOCH_SECONDS" or "unknown") and source.modified for build.properties. An Ant property keeps its
-              first value. git-commit-id-maven-plugin 9 reports the wrong commit in a linked worktree.
+              Writes build.properties, whose commit is "HASH EPOCH_SECONDS" or "unknown". An Ant property keeps its first value.
+              git-commit-id-maven-plugin 9 reports the wrong commit in a linked worktree.
             -->
             <id>identify-commit</id>
             <phase>generate-resources</phase>
             <goals><goal>run</goal></goals>
             <configuration>
-              <exportAntProperties>true</exportAntProperties>
               <target xmlns:if="ant:if" xmlns:unless="ant:unless">
                 <property file="archive.properties"/>
                 <condition property="source.commit" value="${archive.commit}">
@@ -78,6 +74,9 @@
                 <echo unless:set="source.commit">The commit is unknown. To record it, build from a clone with git in PATH, or from a "git archive".</echo>
                 <property name="source.commit" value="unknown"/>
                 <property name="source.modified" value="false"/>
+                <concat destfile="${project.build.outputDirectory}/io/matriarch/server/internal/build.properties">
+                  <string value="version=${project.version}&#10;commit=${source.commit}&#10;modified=${source.modified}&#10;"/>
+                </concat>
               </target>
             </configuration>
           </execution>

@@ -18,20 +18,11 @@ concurrency:
 
 jobs:
   verify:
-    name: verify (Java ${{ matrix.java }})
     runs-on: ubuntu-24.04
     timeout-minutes: 60
-    strategy:
-      fail-fast: false
-      matrix:
-        java: ["17", "21", "25"]
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: ${{ matrix.java }}
-          cache: maven
+      - uses: ./.github/actions/toolchain
       - name: Install the optional clients and tools
         run: |
           sudo apt-get update
@@ -41,7 +32,7 @@ jobs:
       - uses: actions/upload-artifact@v7
         if: failure()
         with:
-          name: verify-reports-java-${{ matrix.java }}-${{ github.run_attempt }}
+          name: verify-reports-${{ github.run_attempt }}
           path: "**/target/*-reports/"
 
   parts:
@@ -52,10 +43,7 @@ jobs:
       names: ${{ steps.list.outputs.names }}
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: "17"
+      - uses: ./.github/actions/toolchain
       - id: list
         shell: bash
         run: |
@@ -78,10 +66,7 @@ jobs:
       - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # for the released commits
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: "17"
+      - uses: ./.github/actions/toolchain
       - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
@@ -122,10 +107,7 @@ jobs:
     timeout-minutes: 15
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: "17"
+      - uses: ./.github/actions/toolchain
       - uses: actions/download-artifact@v8
         with:
           pattern: part-*

@@ -1,8 +1,8 @@
 # A drop-in replacement for the official ZooKeeper image, with the same user, directories, ports and variables.
 #   mvn package -DskipTests -pl dist -am
 #   docker build -f dist/container/Dockerfile -t matriarch dist
-# BASE is any Java runtime 17 or later on Debian or Ubuntu.
-ARG BASE=eclipse-temurin:17-jre
+# BASE is any Java runtime 25 or later on Debian or Ubuntu.
+ARG BASE=eclipse-temurin:25-jre
 FROM ${BASE}
 
 # Health checks and wrapper scripts for the official image use these programs. A base that has them needs no package repository.

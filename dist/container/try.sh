@@ -48,7 +48,7 @@ within() {
 base=${1:-}
 if [ -z "$base" ]; then
     base=$work/jre.tar
-    mmdebstrap --quiet --variant=minbase --dpkgopt=force-unsafe-io --include=openjdk-17-jre-headless --dpkgopt='path-exclude=/usr/share/doc/*' bookworm "$base"
+    mmdebstrap --quiet --variant=minbase --dpkgopt=force-unsafe-io --include=openjdk-25-jre-headless --dpkgopt='path-exclude=/usr/share/doc/*' trixie "$base"
 fi
 podman import --quiet --change 'ENV PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin' "$base" localhost/jre > /dev/null
 build() { podman build --quiet --pull=never --isolation=chroot --network=host "$@" > /dev/null; }

@@ -9,7 +9,7 @@ trap 'rm -rf "$work"' EXIT
 
 build_root() {
     mmdebstrap --quiet --variant=minbase --dpkgopt=force-unsafe-io \
-        --include=systemd-sysv,dbus,openssh-server,sudo,iproute2,openjdk-17-jre-headless bookworm "$1"
+        --include=systemd-sysv,dbus,openssh-server,sudo,iproute2,openjdk-25-jre-headless trixie "$1"
 }
 
 # unpack TARBALL|PACKAGE DIRECTORY

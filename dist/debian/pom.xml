@@ -61,7 +61,7 @@
         <!-- Pure Java, so any machine that builds the tarball can build the package. -->
         <groupId>org.vafer</groupId>
         <artifactId>jdeb</artifactId>
-        <version>1.14</version>
+        <version>1.15</version>
         <executions>
           <execution>
             <id>deb</id>

@@ -23,7 +23,7 @@ trap 'rm -rf "$work"' EXIT
 base=$1
 if [ -z "$base" ]; then
     base=$work/root.tar
-    mmdebstrap --quiet --variant=minbase --dpkgopt=force-unsafe-io --include=systemd-sysv,dbus,zookeeperd,openjdk-17-jre-headless bookworm "$base"
+    mmdebstrap --quiet --variant=minbase --dpkgopt=force-unsafe-io --include=systemd-sysv,dbus,zookeeperd,openjdk-25-jre-headless trixie "$base"
 fi
 
 # boot NAME < SCRIPT: unpacks and boots a root file system, runs the script in it, prints the results and requires all checks to

@@ -10,7 +10,7 @@
 //
 // Exit code 1 if the page reports an error, overflows its window, has overlapping labels in a drawing, renders user data as HTML,
 // or lets user data reverse the text around it.
-// Needs Node 22, or 20 with --experimental-websocket, and chromium on the PATH.
+// Needs Node.js 26, and chromium on the PATH.
 import { spawn } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

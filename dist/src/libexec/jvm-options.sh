@@ -9,10 +9,10 @@
 #   command     the Matriarch command, such as server
 #
 # This file sets the following variables. The launcher passes them to the JVM before JVMFLAGS, except for on_oom.
-#   common, headers, options    lists of options
+#   common, options             lists of options
 #   security, on_oom            one option each, which may contain spaces or be empty
 #   reads, sharing              the option that names a class archive (empty if none can be used), and the options that go with it
-#   archive_kind, archive_type  the archive that suits the command (server or client), and its file extension
+#   archive_kind                the archive that suits the command: server or client
 #
 # It also defines the function create_archive.
 
@@ -74,34 +74,16 @@ done
 serial=-XX:+UseSerialGC
 c1_only=-XX:TieredStopAtLevel=1
 
-if [ "${major:-0}" -ge 25 ]; then
-    # On Java 25, the AOT cache also stores method profiles from a run under load, so new servers warm up sooner. The cache is valid
-    # for one object layout; compact headers save memory.
-    archive_type=aot
-    reads=-XX:AOTCache
-    headers=-XX:+UseCompactObjectHeaders
-    # Without this option, the JVM prints four warnings when JLine or Netty loads its native library. It must also match the cache.
-    headers="$headers --enable-native-access=ALL-UNNAMED"
-    learning=$headers
-    archive_log_off=aot=off,cds=off
-    sharing=-Xlog:$archive_log_off
-    busy_seconds=2
-    # The JVM fails to start with two archives, and an archive for another object layout is slower than none.
-    case $user_options in
-        *share* | *Share* | *AOT* | *ZGC* | *CompactObjectHeaders* | *Compressed* | *" @"*) reads= ;;
-    esac
-else
-    archive_type=jsa
-    reads=-XX:SharedArchiveFile
-    headers=
-    # Relocating the archive to a random address prevents processes from sharing its memory. If the JVM does not support these
-    # options, no archive is created and they are never used.
-    in_place="-XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0"
-    learning="$serial $c1_only $in_place"
-    archive_log_off=cds=off,cds+dynamic=off
-    sharing="$in_place -Xshare:auto -Xlog:$archive_log_off"
-    busy_seconds=0
-fi
+# The AOT cache also stores method profiles from a run under load, so new servers warm up sooner. The cache is valid for one object
+# layout; compact headers save memory. Without native access, the JVM prints four warnings when JLine or Netty calls native code.
+common="-XX:+UseCompactObjectHeaders --enable-native-access=ALL-UNNAMED"
+reads=-XX:AOTCache
+archive_log_off=aot=off,cds=off
+sharing=-Xlog:$archive_log_off
+# The JVM fails to start with two archives, and an archive for another object layout is slower than none.
+case $user_options in
+    *share* | *Share* | *AOT* | *ZGC* | *CompactObjectHeaders* | *Compressed* | *" @"*) reads= ;;
+esac
 
 # The commands that scripts start often, or that run next to every instance of a service, have a small archive of their own.
 case $command${MATRIARCH_MAIN:-} in
@@ -110,36 +92,23 @@ case $command${MATRIARCH_MAIN:-} in
 esac
 
 # Usage: create_archive KIND JAR FILE DIRECTORY. Runs the common startup paths in DIRECTORY, and archives the loaded classes in FILE.
-# shellcheck disable=SC2086
-create_archive() {
-    if [ "$archive_type" = aot ]; then
-        "train_$1" "-XX:AOTCacheOutput=$3" "$2" "$4"
-    else
-        # A static archive replaces the JDK's own, so the JVM maps one file and no unused classes. Only G1 can archive objects too.
-        "train_$1" "-XX:DumpLoadedClassList=$4/classes" "$2" "$4" &&
-            without_user_options "$java" -Xshare:dump -XX:+UseG1GC -Xmx256m "-XX:SharedClassListFile=$4/classes" \
-                "-XX:SharedArchiveFile=$3" -cp "$2"
-    fi
-}
+create_archive() { "train_$1" "-XX:AOTCacheOutput=$3" "$2" "$4"; }
 
 # shellcheck disable=SC2086
 train_server() {
-    without_user_options "$java" $learning -Xmx256m "$1" -Xlog:disable $common \
+    without_user_options "$java" -Xmx256m "$1" -Xlog:disable $common \
         -Dzookeeper.root.logger=INFO,CONSOLE,ROLLINGFILE -Dzookeeper.log.dir="$3" \
-        -cp "$2" io.matriarch.cli.StartWarmUp "$3" $busy_seconds
+        -cp "$2" io.matriarch.cli.StartWarmUp "$3"
 }
 
 # The variable and the security file make the JVM load the same classes as under a launcher.
 # shellcheck disable=SC2086
 train_client() {
-    without_user_options env MATRIARCH_CALLER_ENVIRONMENT= "$java" $learning -Xmx256m "$1" -Xlog:disable $common \
+    without_user_options env MATRIARCH_CALLER_ENVIRONMENT= "$java" -Xmx256m "$1" -Xlog:disable $common \
         "-Djava.security.properties=$libexec/dns.security" -cp "$2" io.matriarch.cli.ClientWarmUp "$3"
 }
 
 # --- the collector and the compilers -----------------------------------------------------------------------------------
-# The default console of Java 22 to 24 exists even without a terminal.
-common=-Djdk.console=java.base
-
 # The JVM fails to start if two collectors are selected, so keep only the user's choice.
 for word in $user_options; do
     case $word in -XX:+Use*GC | -XX:-UseSerialGC | -XX:+AggressiveHeap) serial= ;; esac
@@ -215,8 +184,6 @@ set_server_options() {
     for sooner in 'GHASH::*' AESCrypt::encryptBlock CounterMode::crypt; do
         options="$options -XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.$sooner,0.02"
     done
-    # The counters for jstat would wake an idle server 20 times a second.
-    [ "${major:-99}" -ge 25 ] || options="$options -XX:PerfDataSamplingInterval=1000"
     # Huge pages are freed faster. Request them only in madvise mode: "never" causes a JVM warning, and "always" needs no flag.
     { read -r huge_pages < /sys/kernel/mm/transparent_hugepage/enabled; } 2> /dev/null || huge_pages=
     case "$huge_pages $user_options" in
@@ -235,16 +202,9 @@ case $command in
     # Standard output belongs to elect's command. A small young generation keeps these long-running processes small.
     elect | sidecar)
         options="$serial $c1_only -XX:MaxNewSize=1m -XX:InitialRAMPercentage=0 -XX:+ExitOnOutOfMemoryError"
-        # The counters for jps and jstat would wake an idle process 20 times a second. "jcmd PID" works without them.
-        options="$options -XX:-UsePerfData"
-        # The JVM's own cleanup would wake it 5 times a second.
-        options="$options -XX:+UnlockDiagnosticVMOptions -XX:AsyncDeflationInterval=60000 -XX:GuaranteedSafepointInterval=60000"
+        # The JVM's own cleanup would wake an idle process 4 times a second.
+        options="$options -XX:+UnlockDiagnosticVMOptions -XX:AsyncDeflationInterval=60000"
         options="$options -XX:+DisplayVMOutputToStderr $warnings_to_stderr"
-        ;;
-    # Java 17 loads the archived objects, such as the module graph, only with G1. Its threads would keep waking elect or a sidecar.
-    shell | version)
-        [ "$major" != 17 ] || serial=${serial:+-XX:+UseG1GC}
-        options="$serial $c1_only $warnings_to_stderr"
         ;;
     *) options="$serial $c1_only $warnings_to_stderr" ;;
 esac

@@ -50,9 +50,9 @@ may_run_java() { [ -z "${MATRIARCH_TRIAL:-}" ]; }
 find_java() {
     if [ -n "${JAVA_HOME:-}" ]; then
         java=$JAVA_HOME/bin/java
-        [ -x "$java" ] || fail "JAVA_HOME is $JAVA_HOME, but $java is not executable; set JAVA_HOME to a Java runtime 17 or later"
+        [ -x "$java" ] || fail "JAVA_HOME is $JAVA_HOME, but $java is not executable; set JAVA_HOME to a Java runtime 25 or later"
     else
-        java=$(command -v java) || fail "no java in PATH; install a Java runtime 17 or later, or set JAVA_HOME"
+        java=$(command -v java) || fail "no java in PATH; install a Java runtime 25 or later, or set JAVA_HOME"
     fi
     java_home=$(readlink -f -- "$java")
     java_home=${java_home%/bin/java}
@@ -70,7 +70,7 @@ find_java() {
     fi
     major=${major#1.}
     major=${major%%[!0-9]*}
-    [ "${major:-17}" -ge 17 ] || fail "$java is Java $major; Matriarch needs 17 or later: set JAVA_HOME to a newer runtime"
+    [ "${major:-25}" -ge 25 ] || fail "$java is Java $major; Matriarch needs 25 or later: set JAVA_HOME to a newer runtime"
 }
 
 configure_jvm() {
@@ -113,7 +113,7 @@ start_jvm() {
     shift 3
     # The server's archive has most classes of the clients too.
     has_archive "$archive_kind" || has_archive server || reads=
-    options=" $common ${reads:+$sharing} $headers $options"
+    options=" $common ${reads:+$sharing} $options"
     if [ -z "$major" ] || [ "$major" -gt "$newest_tested_java" ]; then
         drop_rejected_options
     fi
@@ -131,8 +131,8 @@ start_jvm() {
 # --- the class archives ------------------------------------------------------------------------------------------------
 # Usage: has_archive server|client. Sets archive to the file's name, and returns whether it exists.
 has_archive() {
-    archive=$classes/$stem.$archive_type
-    [ "$1" = server ] || archive=$classes/$stem-$1.$archive_type
+    archive=$classes/$stem.aot
+    [ "$1" = server ] || archive=$classes/$stem-$1.aot
     [ -r "$archive" ]
 }
 
@@ -159,8 +159,7 @@ prepare() {
         fail "could not create the class archive; ${1}s will start more slowly"
     }
     # Delete the archives of previous Java runtimes.
-    find "$classes" \( -name 'classes-*.jsa' -o -name 'classes-*.aot' -o -name 'classes-*.tried' \) ! -name "${stem}[.-]*" -mtime +7 \
-        -exec rm -f {} +
+    find "$classes" -type f -name 'classes-*' ! -name "${stem}[.-]*" -mtime +7 -exec rm -f {} +
     mv -f "$archive.new" "$archive" || exit
     rm -rf "$work" "$archive.new.config" "$archive.tried" "$lock"
     trap - EXIT

@@ -12,7 +12,7 @@
   <description>The libraries that run.sh needs. This is not a module of the build.</description>
 
   <dependencies>
-    <dependency><groupId>org.pitest</groupId><artifactId>pitest-entry</artifactId><version>1.20.3</version></dependency>
+    <dependency><groupId>org.pitest</groupId><artifactId>pitest-entry</artifactId><version>1.31.0</version></dependency>
     <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId></dependency>

@@ -258,10 +258,10 @@ monitoring() {
 
 console() {
     need node=nodejs chromium
-    ! has node || node --experimental-websocket -e WebSocket || gap "requires Node.js 20.10 or later"
+    ! has node || node -e 'process.exit(+(parseInt(process.versions.node) < 26))' || gap "requires Node.js 26 or later"
     ready
     build cli,tooling/harness
-    logged node --experimental-websocket console/src/trial/ensembles.mjs "$CHECK_OUTPUT/screenshots"
+    logged node console/src/trial/ensembles.mjs "$CHECK_OUTPUT/screenshots"
 }
 
 deploy() {

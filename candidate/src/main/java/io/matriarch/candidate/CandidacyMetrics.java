@@ -44,7 +44,7 @@ public final class CandidacyMetrics implements MeterBinder {
     public void bindTo(MeterRegistry registry) {
         Set<Candidacy> open = boundTo(Objects.requireNonNull(registry, "registry"), candidacy.path());
         open.add(candidacy);
-        var unused = candidacy.whenClosed().thenRun(() -> open.remove(candidacy));
+        var _ = candidacy.whenClosed().thenRun(() -> open.remove(candidacy));
         if (registry.find(PREFIX + "leading").tag("path", candidacy.path()).gauge() != null) {
             return; // Micrometer logs a warning if a gauge is registered twice.
         }

@@ -10,8 +10,10 @@ class DeprecatedNamesTest {
     @Test
     void aWarningMatchesBothNames() {
         CandidacyEvent event = CandidacyEvent.Warning.of("no server is reachable");
-        assertThat(event).isInstanceOfSatisfying(CandidacyEvent.Troubled.class, old -> assertThat(old.what())
-                .isEqualTo("no server is reachable"));
+        assertThat(event)
+                .isInstanceOfSatisfying(
+                        CandidacyEvent.Troubled.class,
+                        old -> assertThat(old.what()).isEqualTo("no server is reachable"));
         assertThat(new CandidacyEvent.Troubled("denied").message()).isEqualTo("denied");
     }
 }

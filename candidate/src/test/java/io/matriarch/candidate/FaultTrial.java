@@ -185,7 +185,7 @@ final class FaultTrial {
             return;
         }
         CompletableFuture<Void> released = new CompletableFuture<>();
-        Future<?> unused = inBackground(() -> {
+        Future<?> _ = inBackground(() -> {
             try {
                 until("a safety action despite a hanging callback", despiteHang::getAsBoolean);
                 victim.lock(unrelated + "-lock")

@@ -124,8 +124,9 @@ class JobOutageTest extends TwoSessions {
         assertThat(run.remaining()).isGreaterThan(Duration.ofHours(23));
         assertThat(run.timeToStop()).isLessThan(Duration.between(Instant.now(), tomorrow));
         awaitDoubt();
-        assertThat(near.problems()).singleElement().satisfies(problem -> assertThat(problem.message())
-                .contains(PATH + "/reserved"));
+        assertThat(near.problems())
+                .singleElement()
+                .satisfies(problem -> assertThat(problem.message()).contains(PATH + "/reserved"));
         assertThat(closed).isNotDone();
         assertThat(started).isEmpty();
         resource.cancel();

@@ -100,7 +100,7 @@ class LargeDataTest extends TwoSessions {
         ExecutorService threads = Executors.newFixedThreadPool(consumers);
         BlockingQueue<String> done = new LinkedBlockingQueue<>();
         for (int i = 0; i < consumers; i++) {
-            Future<?> unused = threads.submit(() -> {
+            Future<?> _ = threads.submit(() -> {
                 WorkQueue.Item item = one.queue("/q").take(TIMEOUT).orElseThrow();
                 return item.done() && done.add(item.id());
             });

@@ -110,10 +110,12 @@ final class LeadershipScenarios {
         trial.until("the last time has run", () -> started.contains(times.get(2)));
         trial.eventually(
                 "each time has run once", () -> assertThat(started).containsExactlyInAnyOrderElementsOf(times));
-        trial.eventually("each outcome is recorded", () -> assertThat(rival.runs())
-                .hasSize(3)
-                .allMatch(run -> run.outcome() != JobRun.Outcome.RUNNING && !JobInternals.isNotStarted(run))
-                .allMatch(run -> run.outcome() != JobRun.Outcome.LEFT || trial.faults.hasExpired()));
+        trial.eventually(
+                "each outcome is recorded",
+                () -> assertThat(rival.runs())
+                        .hasSize(3)
+                        .allMatch(run -> run.outcome() != JobRun.Outcome.RUNNING && !JobInternals.isNotStarted(run))
+                        .allMatch(run -> run.outcome() != JobRun.Outcome.LEFT || trial.faults.hasExpired()));
         assertThat(trial.retry(victim::runs)).hasSize(3);
         trial.close(victim);
         trial.until("the rival has merged all reports", () -> trial.children(trial.root + "/runs") == 0);

@@ -64,7 +64,7 @@ final class LockScenarios {
         trial.check(!first.isHeld(), "one holder at a time");
         trial.check(second.fencingToken() > first.fencingToken(), "fencing tokens grow");
         release.get();
-        CompletableFuture<Void> unused = second.whenReleased().thenRun(trial::callback);
+        CompletableFuture<Void> _ = second.whenReleased().thenRun(trial::callback);
         Future<?> third = trial.inBackground(() -> {
             try (HeldLock held = rival.within(TIMEOUT).orElseThrow()) {
                 trial.check(!second.isHeld(), "one holder at a time");

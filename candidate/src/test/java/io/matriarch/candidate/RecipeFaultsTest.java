@@ -95,8 +95,9 @@ class RecipeFaultsTest {
         List<Callable<Optional<FaultInjector>>> planned = new ArrayList<>();
         for (RecipeScenario scenario : RecipeScenario.values()) {
             if (scenario.name().matches(RECIPE)) {
-                run(scenario, List.of(), server, observer).ifPresent(steps -> plans(scenario, steps)
-                        .forEach(plan -> planned.add(() -> run(scenario, plan, server, observer))));
+                run(scenario, List.of(), server, observer)
+                        .ifPresent(steps -> plans(scenario, steps)
+                                .forEach(plan -> planned.add(() -> run(scenario, plan, server, observer))));
             }
         }
         // Mixes the recipes, because many trials of QUEUE_BACKLOG at once overload the server with their long names.

@@ -362,10 +362,12 @@ class RollingDeploymentTest {
         Party second = start(pair.second).barrier(path, 2);
         assertThat(first.enter(SHORT)).isFalse();
         for (int round = 0; round < 2; round++) {
-            onEach(List.of(first, second), party -> assertThat(party.enter(TIMEOUT))
-                    .isTrue());
-            onEach(List.of(first, second), party -> assertThat(party.leave(TIMEOUT))
-                    .isTrue());
+            onEach(
+                    List.of(first, second),
+                    party -> assertThat(party.enter(TIMEOUT)).isTrue());
+            onEach(
+                    List.of(first, second),
+                    party -> assertThat(party.leave(TIMEOUT)).isTrue());
         }
     }
 

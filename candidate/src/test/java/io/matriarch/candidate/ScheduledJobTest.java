@@ -154,9 +154,10 @@ class ScheduledJobTest {
         CompletableFuture<ScheduledJob> job = new CompletableFuture<>();
         job.complete(one.job(PATH, SCHEDULE, due -> job.get().close()));
         await().atMost(Duration.ofMinutes(1)).until(() -> outcomes(job.get()).equals(List.of(JobRun.Outcome.DONE)));
-        await().atMost(Duration.ofMinutes(1)).until(() -> new BlockingRequests(Internals.of(two))
-                .children(PATH + "/instances")
-                .isEmpty());
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> new BlockingRequests(Internals.of(two))
+                        .children(PATH + "/instances")
+                        .isEmpty());
         assertThat(job.get().runs()).hasSize(1);
     }
 

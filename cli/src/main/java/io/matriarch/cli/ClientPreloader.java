@@ -47,8 +47,8 @@ final class ClientPreloader {
         }
         if (!command.equals("shell")) {
             // Candidates need the security providers and the process id for their names.
-            var unusedName = UUID.randomUUID();
-            var unusedProcess = ProcessHandle.current();
+            var _ = UUID.randomUUID();
+            var _ = ProcessHandle.current();
         }
     }
 }

@@ -17,29 +17,26 @@ import org.apache.zookeeper.KeeperException;
 
 /**
  * A training run for class data sharing: starts three servers from zoo.cfg files, and then runs the demo and the client commands.
- * {@code bin/matriarch} runs it once and archives the loaded classes to speed up later starts. Java 25 and later also archive method
- * profiles, so on those versions clients put load on the servers for a while.
+ * {@code bin/matriarch} runs it once and archives the loaded classes to speed up later starts. The archive also has method profiles,
+ * so clients put load on the servers for a while.
  */
 final class StartWarmUp {
     private static final Duration LIMIT = Duration.ofSeconds(10);
     private static final Duration COPY_TIME = Duration.ofMillis(300);
+    private static final Duration LOAD_TIME = Duration.ofSeconds(2);
     private static final int SERVERS = 3;
 
     private StartWarmUp() {}
 
-    /**
-     * Runs the training and exits with 0 if it succeeds. The arguments are {@code DIRECTORY [SECONDS]}: the directory for the server files
-     * and the duration of the client load.
-     */
+    /** Runs the training and exits with 0 if it succeeds. The argument is the directory for the server files. */
     public static void main(String[] args) throws IOException, InterruptedException {
-        Duration busy = Duration.ofSeconds(args.length > 1 ? Long.parseLong(args[1]) : 0);
         // Run the servers first. The demo disables logging, so it would not load the logging classes.
         Path directory = Path.of(args[0]);
         // With JMX active, a server registers its MBeans immediately, so their classes are archived too.
-        var unused = ManagementFactory.getPlatformMBeanServer();
+        var _ = ManagementFactory.getPlatformMBeanServer();
         // Retry once: another process may take a free port before the server binds it.
-        boolean haveServed =
-                serveFromZooCfg(directory.resolve("first"), busy) || serveFromZooCfg(directory.resolve("again"), busy);
+        boolean haveServed = serveFromZooCfg(directory.resolve("first"), LOAD_TIME)
+                || serveFromZooCfg(directory.resolve("again"), LOAD_TIME);
         int demo = Main.commandLine().execute("demo", "--json");
         if (!runClientCommands()) {
             System.err.println("A client command failed, so the archive lacks some of its classes.");

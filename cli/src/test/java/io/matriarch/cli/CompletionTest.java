@@ -87,8 +87,9 @@ class CompletionTest {
             assertThat(complete(command)).contains(command.replaceFirst(".* ", ""));
             assertThat(complete(command + " ")).isNotEmpty();
         });
-        ShellSyntax.verbs().keySet().forEach(verb -> assertThat(complete("shell " + verb + " "))
-                .isNotEmpty());
+        ShellSyntax.verbs()
+                .keySet()
+                .forEach(verb -> assertThat(complete("shell " + verb + " ")).isNotEmpty());
     }
 
     @Test

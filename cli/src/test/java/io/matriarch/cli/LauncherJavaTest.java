@@ -27,7 +27,6 @@ class LauncherJavaTest {
                         . "$home/release"
                         printf '    java.home = %s\\n    java.version = %s\\n' "$home" "$JAVA_VERSION" >&2
                         exit ;;
-                    -XX:DumpLoadedClassList=*) exit ;;
                     -XX:*=*.new) echo 'This is the archive of another JVM.' > "${word#*=}"; exit ;;
                 esac
             done
@@ -60,7 +59,7 @@ class LauncherJavaTest {
     @ParameterizedTest
     @ValueSource(strings = {"checkout", "installation"})
     void shim_getsTheOptionsAndArchivesOfTheJdkThatItSelectsNow(String launcher) throws IOException {
-        for (String version : List.of("17.0.1", "25", "17.0.2")) {
+        for (String version : List.of("25.0.1", "25", "25.0.2")) {
             Path jdk = select(version, JVM + PRINT_ARGUMENTS);
             assertThat(run(launcher, "version").output()).doesNotContain("classes-");
             prepare(launcher);
@@ -74,12 +73,12 @@ class LauncherJavaTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"checkout, 1.8.0_402, 8", "installation, 11.0.2, 11"})
+    @CsvSource({"checkout, 1.8.0_402, 8", "installation, 17.0.15, 17", "installation, 24, 24"})
     void oldJavaBehindAShim_isReported(String launcher, String version, String major) throws IOException {
         select(version, JVM + PRINT_ARGUMENTS);
         ProcessResult result = launch(launcher, "version").run();
         assertThat(result.exitCode()).isEqualTo(1);
-        assertThat(result.output()).contains("is Java " + major + ";", "17 or later");
+        assertThat(result.output()).contains("is Java " + major + ";", "25 or later");
     }
 
     @ParameterizedTest

@@ -63,7 +63,7 @@ class LauncherTest {
         Files.writeString(target.resolve("launcher/matriarch.jar"), "classes");
         jdk = directory.resolve("jdk");
         Files.createDirectories(jdk.resolve("bin"));
-        Files.writeString(jdk.resolve("release"), "JAVA_VERSION=\"17.0.1\"\n");
+        Files.writeString(jdk.resolve("release"), "JAVA_VERSION=\"25.0.1\"\n");
         Files.writeString(jdk.resolve("bin/java"), RECORDER);
         assertThat(jdk.resolve("bin/java").toFile().setExecutable(true)).isTrue();
         // Whoever builds in these tests is told so by this, and fails.
@@ -157,15 +157,15 @@ class LauncherTest {
     void archivedClassesAreFoundByEveryNameOfTheJvm() throws IOException, InterruptedException {
         Path link = Files.createSymbolicLink(directory.resolve("default-java"), jdk);
         run(link, "", "demo");
-        assertThat(run(jdk, "", "server", "zoo.cfg")).anyMatch(word -> word.startsWith("-XX:SharedArchiveFile="));
-        assertThat(run(link, "", "server", "zoo.cfg")).anyMatch(word -> word.startsWith("-XX:SharedArchiveFile="));
+        assertThat(run(jdk, "", "server", "zoo.cfg")).anyMatch(word -> word.startsWith("-XX:AOTCache="));
+        assertThat(run(link, "", "server", "zoo.cfg")).anyMatch(word -> word.startsWith("-XX:AOTCache="));
     }
 
     @Test
     void archivedClassesOfAnotherJvmAreLeftAlone() throws IOException, InterruptedException {
         run(jdk, "", "demo");
         Files.writeString(jdk.resolve("bin/java"), RECORDER + "# a newer release\n");
-        assertThat(run(jdk, "", "server", "zoo.cfg")).noneMatch(word -> word.startsWith("-XX:SharedArchiveFile="));
+        assertThat(run(jdk, "", "server", "zoo.cfg")).noneMatch(word -> word.startsWith("-XX:AOTCache="));
     }
 
     /** Within a minute a rebuilt jar has the same date and size. */
@@ -176,19 +176,18 @@ class LauncherTest {
         Instant minute = Instant.now().truncatedTo(ChronoUnit.MINUTES).minusSeconds(120);
         Files.setLastModifiedTime(jar, FileTime.from(minute.plusSeconds(5)));
         run(jdk, "", "demo");
-        try (DirectoryStream<Path> archives = Files.newDirectoryStream(target, "*.jsa")) {
+        try (DirectoryStream<Path> archives = Files.newDirectoryStream(target, "*.aot")) {
             Files.setLastModifiedTime(archives.iterator().next(), FileTime.from(minute.plusSeconds(10)));
         }
         Files.setLastModifiedTime(jar, FileTime.from(minute.plusSeconds(20)));
-        assertThat(run(jdk, "", "server", "zoo.cfg")).noneMatch(word -> word.startsWith("-XX:SharedArchiveFile="));
+        assertThat(run(jdk, "", "server", "zoo.cfg")).noneMatch(word -> word.startsWith("-XX:AOTCache="));
         run(jdk, "", "demo");
-        assertThat(run(jdk, "", "server", "zoo.cfg")).anyMatch(word -> word.startsWith("-XX:SharedArchiveFile="));
+        assertThat(run(jdk, "", "server", "zoo.cfg")).anyMatch(word -> word.startsWith("-XX:AOTCache="));
     }
 
-    /** Its archive holds profiles too. It refuses to start with that beside another one. */
+    /** The JVM refuses to start with two archives. */
     @Test
-    void java25HasAnArchiveOfItsOwnKindUnlessTheUserHasOne() throws IOException, InterruptedException {
-        Files.writeString(jdk.resolve("release"), "JAVA_VERSION=\"25.0.1\"\n");
+    void archiveIsUsedUnlessTheUserHasOne() throws IOException, InterruptedException {
         run(jdk, "", "demo");
         assertThat(run(jdk, "-Xmx1g", "server", "zoo.cfg"))
                 .contains("-XX:+UseCompactObjectHeaders")
@@ -204,7 +203,7 @@ class LauncherTest {
         Files.copy(jdk.resolve("release"), other.resolve("release"));
         Files.copy(jdk.resolve("bin/java"), other.resolve("bin/java"), StandardCopyOption.COPY_ATTRIBUTES);
         run(other, "", "demo");
-        assertThat(run(jdk, "", "server", "zoo.cfg")).anyMatch(word -> word.startsWith("-XX:SharedArchiveFile="));
+        assertThat(run(jdk, "", "server", "zoo.cfg")).anyMatch(word -> word.startsWith("-XX:AOTCache="));
     }
 
     @Test

@@ -32,8 +32,10 @@ class ConsoleBatchTest {
 
     @BeforeAll
     static void start() throws Exception {
-        ensemble = TestEnsemble.start(1, settings -> settings.znodes(ZnodeConfig.DEFAULT.withKeeper(true))
-                .fourLetterWords(List.of("*")));
+        ensemble = TestEnsemble.start(
+                1,
+                settings ->
+                        settings.znodes(ZnodeConfig.DEFAULT.withKeeper(true)).fourLetterWords(List.of("*")));
         console = new RunningConsole(ensemble.connectString(), null, true);
         client = new ZooKeeper(ensemble.connectString(), 30_000, event -> {});
     }

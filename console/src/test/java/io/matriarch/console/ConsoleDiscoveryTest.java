@@ -35,8 +35,9 @@ class ConsoleDiscoveryTest {
                     .contains(ensemble.address(3), "--context '/my ops'");
 
             ensemble.kill(1);
-            JsonNode overview = await().until(() -> console.get("overview"), json -> !json.at("/servers/0/failure")
-                    .isNull());
+            JsonNode overview = await().until(
+                            () -> console.get("overview"),
+                            json -> !json.at("/servers/0/failure").isNull());
             assertThat(overview.path("servers").findValuesAsText("sid")).containsExactly("1", "2", "3");
             assertThat(overview.at("/servers/1/failure").isNull()).isTrue();
             await("the session has moved").until(() -> console.get("znode?path=/"), root -> !root.has("error"));

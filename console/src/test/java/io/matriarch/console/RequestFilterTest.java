@@ -35,8 +35,9 @@ class RequestFilterTest {
         RequestFilter filter =
                 new RequestFilter(false, "secret", LocalUsers.only(isOwner ? LocalUsers.owners() : Set.of()));
         HttpServer http = new HttpServer("test-http");
-        int port = http.listen(new HttpPort("test port", "127.0.0.1", 0), request -> filter.check(request)
-                        .thenApply(refusal -> refusal.orElse(HttpAnswer.text(200, ""))))
+        int port = http.listen(
+                        new HttpPort("test port", "127.0.0.1", 0),
+                        request -> filter.check(request).thenApply(refusal -> refusal.orElse(HttpAnswer.text(200, ""))))
                 .join()
                 .getPort();
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {

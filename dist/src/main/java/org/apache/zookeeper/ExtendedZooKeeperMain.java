@@ -91,7 +91,7 @@ final class ExtendedZooKeeperMain extends ZooKeeperMain {
             throw new IOException(new KeeperException.ConnectionLossException());
         } else if (hasSharedName(access)) {
             // Deviation: zkCli fails its first command if the address that it happens to draw is down.
-            boolean unused = probe(timeoutMillis).await(connected, false);
+            boolean _ = probe(timeoutMillis).await(connected, false);
         }
     }
 

@@ -191,8 +191,9 @@ class AdoptionMatrix {
 
     /** Waits until the server is serving and returns what a client sees. Fails if a monitoring port is closed. */
     private static List<String> behavior(GeneratedInstallation server) throws IOException {
-        await().atMost(BOUND).ignoreExceptions().until(() -> Installation.ask(server.clientPort, "srvr")
-                .contains("Mode:"));
+        await().atMost(BOUND)
+                .ignoreExceptions()
+                .until(() -> Installation.ask(server.clientPort, "srvr").contains("Mode:"));
         for (int port : server.monitoringPorts) {
             new Socket(InetAddress.getLoopbackAddress(), port).close();
         }

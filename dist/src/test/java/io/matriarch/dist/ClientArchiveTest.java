@@ -38,16 +38,16 @@ class ClientArchiveTest {
                 .run()
                 .checked();
         Files.writeString(home.resolve("bin/java"), JAVA);
-        Files.writeString(home.resolve("release"), "JAVA_VERSION=\"17.0.1\"\n");
+        Files.writeString(home.resolve("release"), "JAVA_VERSION=\"25.0.1\"\n");
         shell("mkdir lib && touch lib/matriarch.jar && chmod +x bin/*");
     }
 
     @Test
     void firstClient_createsItsArchive() {
-        assertThat(shell("bin/matriarch elect -- ls --help")).doesNotContain("SharedArchiveFile");
+        assertThat(shell("bin/matriarch elect -- ls --help")).doesNotContain("AOTCache");
         await().atMost(Duration.ofMinutes(1))
-                .until(() -> shell("ls lib").matches("classes-\\d+-client.jsa\\s+matriarch.jar\\s*"));
-        assertThat(shell("bin/matriarch shell ls /")).contains("-client.jsa");
+                .until(() -> shell("ls lib").matches("classes-\\d+-client.aot\\s+matriarch.jar\\s*"));
+        assertThat(shell("bin/matriarch shell ls /")).contains("-client.aot");
     }
 
     @ParameterizedTest
@@ -60,9 +60,9 @@ class ClientArchiveTest {
     @Test
     void prepare_createsBothArchives_andClientsFallBackToTheServers() {
         shell("bin/matriarch prepare");
-        assertThat(shell("bin/matriarch version")).contains("-client.jsa");
-        assertThat(shell("bin/matriarch server zoo.cfg")).containsPattern("classes-\\d+.jsa");
-        assertThat(shell("rm lib/*-client.jsa; bin/matriarch version")).containsPattern("classes-\\d+.jsa");
+        assertThat(shell("bin/matriarch version")).contains("-client.aot");
+        assertThat(shell("bin/matriarch server zoo.cfg")).containsPattern("classes-\\d+.aot");
+        assertThat(shell("rm lib/*-client.aot; bin/matriarch version")).containsPattern("classes-\\d+.aot");
     }
 
     private String shell(String script) {

@@ -66,15 +66,14 @@ class PurgeComparisonIT {
             }
         }
         String count = COUNTS.get(random.nextInt(COUNTS.size()));
-        List<Object> arguments =
-                switch (random.nextInt(10)) {
-                    case 0 -> List.of(data, count);
-                    case 1 -> List.of(data, "-n", count);
-                    case 2 -> List.of(data, logs, "-n", count);
-                    case 3 -> List.of(logs, data, "-c", count);
-                    case 4 -> List.of(logs, data.resolve("missing"), "-n", count);
-                    default -> List.of(logs + "/", data, "-n", count);
-                };
+        List<Object> arguments = switch (random.nextInt(10)) {
+            case 0 -> List.of(data, count);
+            case 1 -> List.of(data, "-n", count);
+            case 2 -> List.of(data, logs, "-n", count);
+            case 3 -> List.of(logs, data, "-c", count);
+            case 4 -> List.of(logs, data.resolve("missing"), "-n", count);
+            default -> List.of(logs + "/", data, "-n", count);
+        };
         return arguments.stream().map(Object::toString).toArray(String[]::new);
     }
 

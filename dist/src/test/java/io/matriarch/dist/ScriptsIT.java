@@ -300,7 +300,7 @@ class ScriptsIT {
                         .with("JAVA_HOME", "/nowhere")
                         .run("matriarch", "version")
                         .err())
-                .contains("JAVA_HOME is /nowhere", "Java runtime 17 or later");
+                .contains("JAVA_HOME is /nowhere", "Java runtime 25 or later");
     }
 
     @Test

@@ -80,9 +80,10 @@ class TarballIT {
     void ownClasses_areThoseThatTheUnitTestsRan() throws IOException {
         Map<String, byte[]> compiled = new TreeMap<>();
         for (Path jar : ownJars()) {
-            ownClassesIn(jar).forEach((name, bytes) -> assertThat(compiled.put(name, bytes))
-                    .as("another copy of %s, which is in %s", name, jar)
-                    .isNull());
+            ownClassesIn(jar)
+                    .forEach((name, bytes) -> assertThat(compiled.put(name, bytes))
+                            .as("another copy of %s, which is in %s", name, jar)
+                            .isNull());
         }
         Map<String, byte[]> packed = ownClassesIn(installation.file("lib/matriarch.jar"));
 

@@ -186,12 +186,11 @@ class AdminPortTest {
     /** Asks for much and reads nothing, sends headers without an end, or says nothing. */
     private static Socket stranger(int port, int i) throws IOException {
         Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
-        String words =
-                switch (i % 3) {
-                    case 0 -> "GET /commands/system_properties HTTP/1.1\r\n\r\n".repeat(3);
-                    case 1 -> "GET / HTTP/1.1\r\nX: " + "x".repeat(5000);
-                    default -> "";
-                };
+        String words = switch (i % 3) {
+            case 0 -> "GET /commands/system_properties HTTP/1.1\r\n\r\n".repeat(3);
+            case 1 -> "GET / HTTP/1.1\r\nX: " + "x".repeat(5000);
+            default -> "";
+        };
         socket.getOutputStream().write(words.getBytes(StandardCharsets.US_ASCII));
         return socket;
     }

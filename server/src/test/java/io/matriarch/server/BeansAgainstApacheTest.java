@@ -71,12 +71,11 @@ class BeansAgainstApacheTest {
         }
         Set<String> seen = new TreeSet<>();
         for (MatriarchServer server : servers) {
-            String role =
-                    switch (server.status().role()) {
-                        case LEADING -> "leader";
-                        case FOLLOWING -> "follower";
-                        default -> "observer";
-                    };
+            String role = switch (server.status().role()) {
+                case LEADING -> "leader";
+                case FOLLOWING -> "follower";
+                default -> "observer";
+            };
             if (seen.add(role)) {
                 String recorded = role.equals("leader") ? "3" : role.equals("follower") ? "1" : "4";
                 compare(role, recorded, server.config().self().toString(), 7);

@@ -81,9 +81,10 @@ class NewestZooKeeperTest {
         Map<String, Integer> opcodes = jar.opcodes();
 
         // A new opcode may have a number that ClickHouse Keeper uses for another operation.
-        compare("opcode", opcodes.keySet(), name -> OpType.of(opcodes.get(name))
-                .logName()
-                .equals(name));
+        compare(
+                "opcode",
+                opcodes.keySet(),
+                name -> OpType.of(opcodes.get(name)).logName().equals(name));
     }
 
     @Test

@@ -105,8 +105,9 @@ class SecuredEnsembleTest {
         Files.writeString(broken, "no keys");
         QuorumTls tls = Certificates.tls(new KeyStoreFile(broken, "x", KeyStoreFile.Type.PKCS12), trust, true, false);
         assertThatThrownBy(() -> start(0, tls, null))
-                .isInstanceOfSatisfying(ServerStartException.class, refused -> assertThat(refused.exitCode())
-                        .isEqualTo(2))
+                .isInstanceOfSatisfying(
+                        ServerStartException.class,
+                        refused -> assertThat(refused.exitCode()).isEqualTo(2))
                 .hasMessageContaining("broken.p12 cannot be used");
         assertThat(dir.resolve("1")).doesNotExist();
     }

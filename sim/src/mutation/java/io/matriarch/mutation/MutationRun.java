@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import net.bytebuddy.agent.ByteBuddyAgent;
-import org.pitest.bytecode.analysis.ClassTree;
 
 /**
  * Tests a sample of mutants in one JVM, in the directory that {@code run.sh} has prepared. The first pass records which tests and seeds
@@ -182,7 +181,6 @@ public final class MutationRun {
     }
 
     /** The timeout counts CPU time, so that a busy machine kills no mutant. */
-    @SuppressWarnings({"deprecation", "removal"})
     private Status attempt(Killer killer) throws InterruptedException {
         AtomicBoolean hasPassed = new AtomicBoolean();
         Thread thread = new Thread(() -> hasPassed.set(killers.passes(killer.id())));
@@ -190,13 +188,8 @@ public final class MutationRun {
         thread.start();
         for (thread.join(50); thread.isAlive(); thread.join(50)) {
             restartIfHeapIsFull();
-            if (ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.getId())
+            if (ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.threadId())
                     > 4 * SECOND + 10 * killer.nanos()) {
-                // Stopping the thread keeps the JVM warm. If that fails or is unsupported, the caller restarts the JVM.
-                for (int i = 0; i < 20 && thread.isAlive() && Runtime.version().feature() < 20; i++) {
-                    thread.stop();
-                    thread.join(500);
-                }
                 return Status.TIMED_OUT;
             }
         }
@@ -213,10 +206,7 @@ public final class MutationRun {
 
     /** Initializes the class first, so that no static field is computed by a mutant. */
     private void define(String className, byte[] bytes) throws Exception {
-        // Java 17 corrupts a redefined record if a component has a type annotation, such as @Nullable.
-        ClassTree tree = ClassTree.fromBytes(bytes);
-        tree.recordComponents().forEach(component -> component.visibleTypeAnnotations = null);
-        instrumentation.redefineClasses(new ClassDefinition(Class.forName(className), tree.toBytes()));
+        instrumentation.redefineClasses(new ClassDefinition(Class.forName(className), bytes));
     }
 
     private int number(String option) {

@@ -47,8 +47,9 @@ public class CandidateHealth {
 
     private static Map<String, Object> details(Elections elections) {
         Map<String, Object> details = new TreeMap<>();
-        Optional<Leadership> leadership = elections.find(Elections.DEFAULT).flatMap(election -> election.candidacy()
-                .leadership());
+        Optional<Leadership> leadership = elections
+                .find(Elections.DEFAULT)
+                .flatMap(election -> election.candidacy().leadership());
         details.put("leads", leadership.isPresent());
         leadership.ifPresent(held -> {
             details.put("fencingToken", held.fencingToken());

@@ -55,8 +55,10 @@ final class ClassFiles {
 
     /** Returns the class, then its superclasses, then all their interfaces. */
     List<String> hierarchy(String type) {
-        List<String> classes = Stream.iterate(Optional.of(type), Optional::isPresent, one -> one.flatMap(this::file)
-                        .map(file -> file.reader().getSuperName()))
+        List<String> classes = Stream.iterate(
+                        Optional.of(type),
+                        Optional::isPresent,
+                        one -> one.flatMap(this::file).map(file -> file.reader().getSuperName()))
                 .map(Optional::orElseThrow)
                 .toList();
         Stream<String> interfaces = classes.stream()

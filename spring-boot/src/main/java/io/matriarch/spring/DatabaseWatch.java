@@ -77,7 +77,7 @@ final class DatabaseWatch implements SmartInitializingSingleton, DisposableBean 
                             + " Configure spring.datasource.url, or mark one of several as @Primary.");
         }
         Callable<Connection> direct = DirectConnections.to(source, context.getEnvironment());
-        Future<?> unused = timer.scheduleWithFixedDelay(() -> tick(source, direct), 0, 1, TimeUnit.SECONDS);
+        Future<?> _ = timer.scheduleWithFixedDelay(() -> tick(source, direct), 0, 1, TimeUnit.SECONDS);
     }
 
     private void tick(DataSource source, Callable<Connection> direct) {

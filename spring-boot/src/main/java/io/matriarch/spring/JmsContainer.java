@@ -157,9 +157,10 @@ record JmsContainer(AbstractMessageListenerContainer lifecycle) implements Broke
 
     /** Returns the connection factory, and those that it wraps. */
     private static Stream<Object> unwrap(@Nullable Object outermost) {
-        return Stream.iterate(outermost, Objects::nonNull, factory -> fields(factory, TARGET_FIELDS)
-                .findFirst()
-                .orElse(null));
+        return Stream.iterate(
+                outermost,
+                Objects::nonNull,
+                factory -> fields(factory, TARGET_FIELDS).findFirst().orElse(null));
     }
 
     private static Stream<Object> fields(Object owner, List<String> names) {

@@ -85,8 +85,12 @@ final class ListenerContainers implements SmartLifecycle {
                 .map(own -> new SubscriptionCheck(
                         guard.session(), election.ownPath(), keyOf(container, all), first.method(), own))
                 .orElse(null);
-        LeaderContainer managed = new LeaderContainer(container, first.method(), election, subscription, () -> findAll()
-                .contains(container));
+        LeaderContainer managed = new LeaderContainer(
+                container,
+                first.method(),
+                election,
+                subscription,
+                () -> findAll().contains(container));
         methods.forEach(method -> byMethod.computeIfAbsent(method, key -> new CopyOnWriteArrayList<>())
                 .add(managed));
         managed.takeOver(delivery -> new HandlerCall(first, container.dispatcher(), guard).enter(delivery::proceed));
@@ -176,7 +180,7 @@ final class ListenerContainers implements SmartLifecycle {
                 .flatMap(name -> Stream.ofNullable(singletons.getSingleton(name)))
                 .forEach(this::refuseOtherContainers);
         // Stops at the first check without a response, so that unreachable servers delay the startup only once.
-        boolean unused = byMethod.values().stream()
+        boolean _ = byMethod.values().stream()
                 .flatMap(List::stream)
                 .distinct()
                 .allMatch(LeaderContainer::checkSubscription);

@@ -62,7 +62,7 @@ final class MissedTick implements SchedulingAwareRunnable {
         } else if (scheduler != null && guard.admitsCalls(electionName)) {
             stopPolling();
             try {
-                Future<?> unused = scheduler.schedule(this, Instant.now());
+                Future<?> _ = scheduler.schedule(this, Instant.now());
             } catch (RejectedExecutionException e) {
                 LOG.debug("The scheduler has stopped", e);
             }

@@ -318,7 +318,7 @@ final class ValueFlow extends MethodVisitor {
     }
 
     private int position(Label label) {
-        return positions.computeIfAbsent(label, unused -> positions.size());
+        return positions.computeIfAbsent(label, _ -> positions.size());
     }
 
     @Override

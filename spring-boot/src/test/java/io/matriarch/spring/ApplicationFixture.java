@@ -93,7 +93,7 @@ abstract class ApplicationFixture {
         /** Blocks until {@link #release}. Records each interrupt and otherwise ignores it. */
         void hang() {
             CountDownLatch latch = new CountDownLatch(1);
-            CompletableFuture<Void> unused = released.thenRun(latch::countDown);
+            CompletableFuture<Void> _ = released.thenRun(latch::countDown);
             while (latch.getCount() > 0) {
                 try {
                     latch.await();

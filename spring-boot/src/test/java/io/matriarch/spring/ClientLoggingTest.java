@@ -27,8 +27,9 @@ class ClientLoggingTest extends ApplicationFixture {
     void client_isQuiet_unlessTheApplicationSetsALevel(String name, String level, String expected) {
         logger("org.apache.zookeeper").setLevel(null);
         closeLater((AutoCloseable) () -> logger(name).setLevel(name.equals("ROOT") ? Level.OFF : null));
-        run(application().properties("logging.level.root=warn").initializers(context -> logger(name)
-                .setLevel(Level.valueOf(level))));
+        run(application()
+                .properties("logging.level.root=warn")
+                .initializers(context -> logger(name).setLevel(Level.valueOf(level))));
         assertThat(logger("org.apache.zookeeper.ClientCnxn").getEffectiveLevel())
                 .hasToString(expected);
     }

@@ -82,7 +82,7 @@ class LeaderOnlyTest extends ApplicationFixture {
     void resign_interruptsTheMethod_andHandsOverAfterItEnded() throws Exception {
         ConfigurableApplicationContext context = runLeader(
                 application(Guarded.class, Overruns.class).properties("matriarch.candidate.session-timeout=4s"));
-        CompletableFuture<Void> unused = hangIn(context);
+        CompletableFuture<Void> _ = hangIn(context);
         rival(path);
         context.getBean(Candidacy.class).resign();
         journal.await("overrun " + path);
@@ -97,7 +97,7 @@ class LeaderOnlyTest extends ApplicationFixture {
     void shutdown_interruptsTheMethod_andWaitsForIt() throws Exception {
         ConfigurableApplicationContext context = runLeader(application(Guarded.class));
         Leadership leadership = awaitLeadership(context.getBean(Candidacy.class));
-        CompletableFuture<Void> unused = hangIn(context);
+        CompletableFuture<Void> _ = hangIn(context);
         rival(path);
         CompletableFuture<Void> shutdown = inThread(context::close);
         journal.await("interrupted");
@@ -115,7 +115,7 @@ class LeaderOnlyTest extends ApplicationFixture {
                 runLeader(application(Guarded.class).properties("matriarch.candidate.shutdown-timeout=0s"));
         Leadership leadership = awaitLeadership(context.getBean(Candidacy.class));
         ElectionSession session = context.getBean(ElectionSession.class);
-        CompletableFuture<Void> unused = hangIn(context);
+        CompletableFuture<Void> _ = hangIn(context);
         rival(path);
         context.close();
         journal.await("interrupted");
@@ -363,7 +363,7 @@ class LeaderOnlyTest extends ApplicationFixture {
                 .isPresent()
                 .isEqualTo(own.leadership()));
         assertThat(health(first)).startsWith("UP").contains("leads=true");
-        CompletableFuture<Void> unused = hangIn(first);
+        CompletableFuture<Void> _ = hangIn(first);
 
         ConfigurableApplicationContext second = run(application(replacement, Guarded.class));
         own.close();

@@ -127,7 +127,7 @@ class ListenerGuardTest extends ApplicationFixture {
     void overrun_reachesAGuardedListener() throws Exception {
         ConfigurableApplicationContext context = runLeader(
                 application(Guarded.class, Overruns.class).properties("matriarch.candidate.session-timeout=2s"));
-        CompletableFuture<Void> unused = hangIn(context);
+        CompletableFuture<Void> _ = hangIn(context);
         context.getBean(Candidacy.class).resign();
         journal.await("overrun");
     }

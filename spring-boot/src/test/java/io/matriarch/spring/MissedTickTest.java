@@ -34,7 +34,7 @@ class MissedTickTest extends ApplicationFixture {
     }
 
     private void drainScheduler(ConfigurableApplicationContext context) {
-        Future<?> unused = context.getBean(TaskScheduler.class)
+        Future<?> _ = context.getBean(TaskScheduler.class)
                 .scheduleWithFixedDelay(() -> journal.add("drained"), Duration.ofDays(1));
         journal.await("drained");
     }

@@ -212,7 +212,7 @@ class ScheduledOnceTest extends ApplicationFixture {
             journal.add(due.toString());
             if (isFirst.getAndSet(false)) {
                 long sessionId = CurrentLeadership.get().sessionId();
-                CompletableFuture<Void> unused = inThread(() -> ensemble.expire(sessionId));
+                CompletableFuture<Void> _ = inThread(() -> ensemble.expire(sessionId));
                 new CountDownLatch(1).await();
             }
         }

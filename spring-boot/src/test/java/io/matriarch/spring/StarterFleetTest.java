@@ -189,10 +189,13 @@ class StarterFleetTest extends ApplicationFixture {
     }
 
     private void awaitWork(String instance, ChildProcess process) {
-        Await.await().atMost(BOUND).pollInterval(Duration.ofMillis(300)).untilAsserted(() -> assertThat(
-                        sql.queryForList("SELECT DISTINCT kind FROM work WHERE instance = ?", String.class, instance))
-                .as(process::output)
-                .contains("relay", "report"));
+        Await.await()
+                .atMost(BOUND)
+                .pollInterval(Duration.ofMillis(300))
+                .untilAsserted(() -> assertThat(sql.queryForList(
+                                "SELECT DISTINCT kind FROM work WHERE instance = ?", String.class, instance))
+                        .as(process::output)
+                        .contains("relay", "report"));
     }
 
     private List<Long> column(String name, String kind) {

@@ -80,7 +80,7 @@ class StepDownTest extends ApplicationFixture {
             AvailabilityChangeEvent.publish(context, LivenessState.BROKEN);
             inThread(() -> guarded.run(() -> journal.add("part"))).join();
             assertThat(journal.entries()).contains("part");
-            CompletableFuture<Void> unused = inThread(() -> guarded.run(() -> guarded.run(() -> {
+            CompletableFuture<Void> _ = inThread(() -> guarded.run(() -> guarded.run(() -> {
                 journal.add("late");
                 journal.hang();
             })));
@@ -132,7 +132,7 @@ class StepDownTest extends ApplicationFixture {
     void drain_endsAtTheShutdownTimeout() throws Exception {
         ConfigurableApplicationContext context =
                 runLeader(application(Guarded.class).properties(BOTH, "matriarch.candidate.shutdown-timeout=100ms"));
-        CompletableFuture<Void> unused = hangIn(context);
+        CompletableFuture<Void> _ = hangIn(context);
         AvailabilityChangeEvent.publish(context, LivenessState.BROKEN);
         journal.await("interrupted");
     }

@@ -221,8 +221,9 @@ abstract class TransactionFixture extends ApplicationFixture {
         Ledger ledger = context.getBean(Ledger.class);
         pretendALaterLeader(path);
 
-        ledger.anyone("outer", () -> assertThatThrownBy(() -> ledger.leadSeparately("inner"))
-                .isInstanceOf(FencedException.class));
+        ledger.anyone(
+                "outer",
+                () -> assertThatThrownBy(() -> ledger.leadSeparately("inner")).isInstanceOf(FencedException.class));
 
         assertThat(entries()).containsExactly("outer");
     }

@@ -18,12 +18,12 @@ import org.jspecify.annotations.Nullable;
  * bytes of the file. {@link LogReplay} decides what it means for the history.
  */
 final class LogReader implements Closeable {
-    /** clientId long, cxid int, zxid long, time long, type int (ZAB-6.1). */
     /** Follows the size of a record or znode that exceeds the format's limit. */
     static final String FIXED_LIMIT_ADVICE =
             " (jute.maxbuffer does not raise this limit; if ZooKeeper wrote data that large,"
                     + " delete it there and take a snapshot)";
 
+    /** clientId long, cxid int, zxid long, time long, type int (ZAB-6.1). */
     private static final int TXN_HEADER_BYTES = 32;
 
     private static final int INITIAL_WINDOW_BYTES = 64 << 10;

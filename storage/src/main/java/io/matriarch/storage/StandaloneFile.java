@@ -65,12 +65,11 @@ final class StandaloneFile {
         }
         String[] words = line.split(" ", -1);
         if (words.length >= 3) {
-            Kind kind =
-                    switch (words[2]) {
-                        case MEMBER -> Kind.ONLY_MEMBER;
-                        case GUESSED -> Kind.GUESSED;
-                        default -> Kind.STANDALONE;
-                    };
+            Kind kind = switch (words[2]) {
+                case MEMBER -> Kind.ONLY_MEMBER;
+                case GUESSED -> Kind.GUESSED;
+                default -> Kind.STANDALONE;
+            };
             try {
                 StandaloneMark mark = new StandaloneMark(
                         Long.parseLong(words[0], HEX), new Zxid(Long.parseUnsignedLong(words[1], HEX)), kind);

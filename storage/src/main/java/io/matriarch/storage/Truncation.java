@@ -75,8 +75,11 @@ final class Truncation {
 
     private boolean logLeadsTo(Zxid to, Zxid base) throws IOException {
         try {
-            LogReplay replay = new LogReplay(files, marks, notices, (entry, file, offset) -> !entry.zxid()
-                    .isAfter(to));
+            LogReplay replay = new LogReplay(
+                    files,
+                    marks,
+                    notices,
+                    (entry, file, offset) -> !entry.zxid().isAfter(to));
             Outcome outcome = replay.run(layout.logs(), base);
             // (e,0) is a snapshot label, which has no log record.
             return outcome.last().equals(to) || to.counter() == 0;

@@ -46,7 +46,7 @@ public record BufferLimit(ZKClientConfig settings, String connectString) {
         // The commands that examine a server's configuration read the same property.
         String configured = System.setProperty(EXTRA_KEY, Integer.toString(1 << 30));
         try {
-            int unused = BinaryInputArchive.maxBuffer;
+            int _ = BinaryInputArchive.maxBuffer;
         } finally {
             if (configured == null) {
                 System.clearProperty(EXTRA_KEY);

@@ -2,8 +2,7 @@ package io.matriarch.admin.connection;
 
 import java.io.IOException;
 import java.net.InetAddress;
-import java.security.PrivilegedActionException;
-import java.security.PrivilegedExceptionAction;
+import java.util.concurrent.CompletionException;
 import javax.security.auth.Subject;
 import javax.security.auth.login.Configuration;
 import javax.security.auth.login.LoginContext;
@@ -109,9 +108,9 @@ public final class SaslLogin {
     private static byte @Nullable [] respond(Subject subject, SaslClient client, byte[] challenge)
             throws SaslException {
         try {
-            return Subject.doAs(subject, (PrivilegedExceptionAction<byte[]>) () -> client.evaluateChallenge(challenge));
-        } catch (PrivilegedActionException e) {
-            throw new SaslException(String.valueOf(e.getException()), e);
+            return Subject.callAs(subject, () -> client.evaluateChallenge(challenge));
+        } catch (CompletionException e) {
+            throw new SaslException(String.valueOf(e.getCause()), e);
         }
     }
 }

@@ -205,8 +205,8 @@ public final class EnsembleDiscovery {
     /** Queries each server on its own daemon thread, so that an unresponsive server does not delay the others. */
     private List<ServerReport> queryAll(Map<Address, @Nullable Long> addresses) {
         List<CompletableFuture<ServerReport>> asked = new ArrayList<>();
-        addresses.forEach(
-                (address, sid) -> asked.add(CompletableFuture.supplyAsync(() -> query.report(address, sid), task -> {
+        addresses.forEach((address, sid) ->
+                asked.add(CompletableFuture.supplyAsync(() -> query.report(address, sid), task -> {
                     Thread thread = new Thread(task, "matriarch-ask");
                     thread.setDaemon(true);
                     thread.start();

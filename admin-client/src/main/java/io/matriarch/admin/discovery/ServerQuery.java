@@ -69,7 +69,7 @@ final class ServerQuery {
     List<String> warnings(Address address) {
         Details details = new Details();
         try {
-            ServerReport unused = queryPeer(address, details);
+            ServerReport _ = queryPeer(address, details);
         } catch (IOException e) {
             // The caller reports an unreachable server.
         }

@@ -164,8 +164,9 @@ public record Election(
     /** Returns whether this was a leadership transfer, in which no server voted. */
     boolean isSuccession() {
         return establishedMicros != null
-                && participants.stream().allMatch(term -> term.search().stream()
-                        .noneMatch(moment -> moment.event() instanceof TraceEvent.ElectionStarted));
+                && participants.stream()
+                        .allMatch(term -> term.search().stream()
+                                .noneMatch(moment -> moment.event() instanceof TraceEvent.ElectionStarted));
     }
 
     /** Returns whether the participants only joined an existing leader. */

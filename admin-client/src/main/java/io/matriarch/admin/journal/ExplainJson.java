@@ -90,10 +90,11 @@ public final class ExplainJson {
     }
 
     private static void clocks(ArrayNode clocks, Election election) {
-        election.offsets().forEach((sid, offset) -> clocks.addObject()
-                .put("server", sid)
-                .put("aheadMicros", offset.aheadMicros())
-                .put("errorMicros", offset.errorMicros() < 0 ? null : offset.errorMicros()));
+        election.offsets()
+                .forEach((sid, offset) -> clocks.addObject()
+                        .put("server", sid)
+                        .put("aheadMicros", offset.aheadMicros())
+                        .put("errorMicros", offset.errorMicros() < 0 ? null : offset.errorMicros()));
     }
 
     private String text(ObjectNode node) {

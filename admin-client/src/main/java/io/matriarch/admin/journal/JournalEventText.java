@@ -13,60 +13,50 @@ final class JournalEventText {
 
     /** Returns the text for {@code event} on server {@code sid}, or null if the event is in the vote table or is not shown. */
     static @Nullable String of(long sid, Record event) {
-        if (event instanceof JournalEntry e) {
-            return of(e);
-        } else if (event instanceof TraceEvent.LeaderLost e) {
-            return "loses its leader " + e.leader() + " (last contact " + e.millisSinceHeard() + " ms earlier): "
-                    + e.reason();
-        } else if (event instanceof TraceEvent.RoleChanged e) {
-            return Phase.isResignation(e) ? "steps down: " + e.reason() : null;
-        } else if (event instanceof TraceEvent.ElectionStarted e) {
-            return started(e);
-        } else if (event instanceof TraceEvent.VoteChanged e) {
-            return "adopts the vote for " + e.to().leader() + " from server " + e.because() + ": "
-                    + e.rule().words();
-        } else if (event instanceof TraceEvent.VoteReceived) {
-            return null;
-        } else if (event instanceof TraceEvent.PeerKnownDown e) {
-            return "finds that server " + e.peer() + " is down: connection refused";
-        } else if (event instanceof TraceEvent.QuorumAgreed e) {
-            return "sees a quorum for " + e.vote().leader() + ": " + e.votes() + " of " + e.voters() + " votes";
-        } else if (event instanceof TraceEvent.LeaderDecided e) {
-            return decided(e);
-        } else if (event instanceof TraceEvent.DecisionDropped e) {
-            return "abandons its decision for " + e.vote().leader() + ": " + e.reason();
-        } else if (event instanceof TraceEvent.LeaderUnreachable e) {
-            return "skips server " + e.leader() + ", which was elected but could not be followed for " + e.triedMillis()
-                    + " ms: " + e.problem();
-        } else if (event instanceof TraceEvent.LeaderNotFollowed e) {
-            return "withdraws as a candidate: no server connected to its quorum port within " + e.waitedMillis()
-                    + " ms";
-        } else if (event instanceof TraceEvent.VotePassedOver e) {
-            return "skips server " + e.vote().leader() + ", which it recently failed to follow";
-        } else if (event instanceof TraceEvent.VoteDeferred e) {
-            return "defers the vote for " + e.vote().leader() + " from server " + e.from() + ": a quorum has agreed on "
-                    + e.leader();
-        } else if (event instanceof TraceEvent.CandidacyChanged e) {
-            return e.sentence();
-        } else if (event instanceof TraceEvent.PhaseEntered e) {
-            return e.phase().equals("broadcast")
-                    ? "starts serving in epoch " + e.epoch()
-                    : "enters " + e.phase() + " of epoch " + e.epoch();
-        } else if (event instanceof TraceEvent.LeaderEstablished e) {
-            return "is the leader of epoch " + e.epoch() + ", starting from zxid " + e.history();
-        } else if (event instanceof TraceEvent.LearnerSynced e) {
-            return synced(sid, e);
-        } else if (event instanceof TraceEvent.FirstCommit e) {
-            return "sees the first write of epoch " + e.epoch() + " committed, " + e.zxid();
-        } else if (event instanceof TraceEvent.EpochRolledOver e) {
-            return "continues as the leader in epoch " + e.epoch() + " without an election, starting from zxid "
-                    + e.history();
-        } else if (event instanceof TraceEvent.LeadHandedOver e) {
-            return "transfers leadership to server " + e.successor() + ", last committed zxid " + e.last();
-        } else if (event instanceof TraceEvent.Warning e) {
-            return "warns: " + e.text();
-        }
-        return "reports: " + event; // an event type added by a later release
+        return switch (event) {
+            case JournalEntry e -> of(e);
+            case TraceEvent.LeaderLost e ->
+                "loses its leader " + e.leader() + " (last contact " + e.millisSinceHeard() + " ms earlier): "
+                        + e.reason();
+            case TraceEvent.RoleChanged e -> Phase.isResignation(e) ? "steps down: " + e.reason() : null;
+            case TraceEvent.ElectionStarted e -> started(e);
+            case TraceEvent.VoteChanged e ->
+                "adopts the vote for " + e.to().leader() + " from server " + e.because() + ": "
+                        + e.rule().words();
+            case TraceEvent.VoteReceived _ -> null;
+            case TraceEvent.PeerKnownDown e -> "finds that server " + e.peer() + " is down: connection refused";
+            case TraceEvent.QuorumAgreed e ->
+                "sees a quorum for " + e.vote().leader() + ": " + e.votes() + " of " + e.voters() + " votes";
+            case TraceEvent.LeaderDecided e -> decided(e);
+            case TraceEvent.DecisionDropped e ->
+                "abandons its decision for " + e.vote().leader() + ": " + e.reason();
+            case TraceEvent.LeaderUnreachable e ->
+                "skips server " + e.leader() + ", which was elected but could not be followed for " + e.triedMillis()
+                        + " ms: " + e.problem();
+            case TraceEvent.LeaderNotFollowed e ->
+                "withdraws as a candidate: no server connected to its quorum port within " + e.waitedMillis() + " ms";
+            case TraceEvent.VotePassedOver e ->
+                "skips server " + e.vote().leader() + ", which it recently failed to follow";
+            case TraceEvent.VoteDeferred e ->
+                "defers the vote for " + e.vote().leader() + " from server " + e.from() + ": a quorum has agreed on "
+                        + e.leader();
+            case TraceEvent.CandidacyChanged e -> e.sentence();
+            case TraceEvent.PhaseEntered e ->
+                e.phase().equals("broadcast")
+                        ? "starts serving in epoch " + e.epoch()
+                        : "enters " + e.phase() + " of epoch " + e.epoch();
+            case TraceEvent.LeaderEstablished e ->
+                "is the leader of epoch " + e.epoch() + ", starting from zxid " + e.history();
+            case TraceEvent.LearnerSynced e -> synced(sid, e);
+            case TraceEvent.FirstCommit e -> "sees the first write of epoch " + e.epoch() + " committed, " + e.zxid();
+            case TraceEvent.EpochRolledOver e ->
+                "continues as the leader in epoch " + e.epoch() + " without an election, starting from zxid "
+                        + e.history();
+            case TraceEvent.LeadHandedOver e ->
+                "transfers leadership to server " + e.successor() + ", last committed zxid " + e.last();
+            case TraceEvent.Warning e -> "warns: " + e.text();
+            default -> "reports: " + event; // an event type added by a later release
+        };
     }
 
     private static @Nullable String of(JournalEntry entry) {

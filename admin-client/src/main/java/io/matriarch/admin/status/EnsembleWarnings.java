@@ -60,8 +60,9 @@ public final class EnsembleWarnings {
     public static List<String> advisories(EnsembleReport ensemble) {
         Map<String, List<String>> servers = new TreeMap<>();
         for (ServerReport server : ensemble.servers()) {
-            server.advisories().forEach(text -> servers.computeIfAbsent(text, none -> new ArrayList<>())
-                    .add(server.name()));
+            server.advisories()
+                    .forEach(text -> servers.computeIfAbsent(text, none -> new ArrayList<>())
+                            .add(server.name()));
         }
         List<String> retired = new ProtectionSummary(ensemble).retired();
         if (!retired.isEmpty()) {

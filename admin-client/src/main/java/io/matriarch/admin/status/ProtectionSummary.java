@@ -143,9 +143,10 @@ public final class ProtectionSummary {
                 .forEach(first -> add(
                         problems,
                         "the session passwords from "
-                                + String.join(", ", membersWhere(each -> each.secrets()
-                                        .get(0)
-                                        .equals(first))) + " are not accepted on ",
+                                + String.join(
+                                        ", ",
+                                        membersWhere(
+                                                each -> each.secrets().get(0).equals(first))) + " are not accepted on ",
                         membersWhere(each -> !each.secrets().contains(first)),
                         ", so those clients cannot fail over there; give all members the same " + SECRET_FILE
                                 + " and finish the rolling restart"));

@@ -119,8 +119,9 @@ public final class FollowedEnsemble implements LeaderSearch.Source {
                             sid,
                             Stream.concat(
                                             all.getOrDefault(sid, List.of()).stream(),
-                                            addresses.stream().filter(address -> !address.host()
-                                                    .matches("[0.:]+")))
+                                            addresses.stream()
+                                                    .filter(address ->
+                                                            !address.host().matches("[0.:]+")))
                                     .distinct()
                                     .toList()));
         }

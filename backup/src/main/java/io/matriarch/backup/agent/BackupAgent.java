@@ -179,6 +179,6 @@ final class BackupAgent {
     }
 
     private void pause(long millis) throws InterruptedException {
-        boolean unused = stopped.await(millis, TimeUnit.MILLISECONDS);
+        boolean _ = stopped.await(millis, TimeUnit.MILLISECONDS);
     }
 }

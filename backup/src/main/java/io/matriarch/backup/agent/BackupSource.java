@@ -43,7 +43,7 @@ public final class BackupSource implements LeaderSearch.Source {
             if (config != null) {
                 find();
             } else {
-                QuorumConnector unused = QuorumConnector.of(observer, network);
+                QuorumConnector _ = QuorumConnector.of(observer, network);
             }
         } catch (CannotVerifyException e) {
             throw new BackupException(BackupException.Reason.INVALID_CONFIG, String.valueOf(e.getMessage()));

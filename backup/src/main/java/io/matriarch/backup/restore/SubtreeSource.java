@@ -65,8 +65,11 @@ record SubtreeSource(
             return moved(found.at(path), target);
         }
         LaterHistory later = new LaterHistory(
-                archive, point, path, other -> found.find(other) != null, (parent, counter) -> found.at(parent)
-                        .raiseSequence(counter));
+                archive,
+                point,
+                path,
+                other -> found.find(other) != null,
+                (parent, counter) -> found.at(parent).raiseSequence(counter));
         if (!subtree.undoesDeletes()) {
             return new SubtreeSource(found.at(ZnodePaths.ROOT), ZnodePaths.ROOT, later, List.of(), last.value());
         }

@@ -381,12 +381,11 @@ public final class SubtreePlanner {
                 && next - current > MAX_STEPS_WHILE_EMPTY;
         Counter counter =
                 new Counter(path, current + creates, next, mayVanish ? 0 : hasItems(saved) ? next : next - creates);
-        boolean advances =
-                switch (policy.counters()) {
-                    case ALL -> true;
-                    case AUTO -> counter.to() - counter.from() <= Counters.MAX_STEPS || hasItems(saved);
-                    case NONE -> false;
-                };
+        boolean advances = switch (policy.counters()) {
+            case ALL -> true;
+            case AUTO -> counter.to() - counter.from() <= Counters.MAX_STEPS || hasItems(saved);
+            case NONE -> false;
+        };
         (advances ? plan.counters : plan.skippedCounters).add(counter);
         return advances;
     }

@@ -139,9 +139,10 @@ class BackupWriterTest {
         BackupManifest manifest = history.stream(root, TestDisk.healthy(), 150, () -> {
             try {
                 if (!BackupManifest.read(root).snapshots().isEmpty()) {
-                    assertThat(Archive.open(root).ranges()).singleElement().satisfies(range -> assertThat(
-                                    range.firstMillis())
-                            .isLessThanOrEqualTo(Math.max(startMillis, history.nowMillis - 25 * MINUTE)));
+                    assertThat(Archive.open(root).ranges())
+                            .singleElement()
+                            .satisfies(range -> assertThat(range.firstMillis())
+                                    .isLessThanOrEqualTo(Math.max(startMillis, history.nowMillis - 25 * MINUTE)));
                 }
             } catch (IOException e) {
                 throw new UncheckedIOException(e);

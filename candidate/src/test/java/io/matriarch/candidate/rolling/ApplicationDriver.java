@@ -83,12 +83,11 @@ public final class ApplicationDriver implements Application {
 
     @Override
     public Optional<Ownership> tryLock(String path, LockKind kind, Duration timeout) throws InterruptedException {
-        DistributedLock lock =
-                switch (kind) {
-                    case EXCLUSIVE -> session.lock(path);
-                    case READ -> session.readWriteLock(path).reading();
-                    case WRITE -> session.readWriteLock(path).writing();
-                };
+        DistributedLock lock = switch (kind) {
+            case EXCLUSIVE -> session.lock(path);
+            case READ -> session.readWriteLock(path).reading();
+            case WRITE -> session.readWriteLock(path).writing();
+        };
         return lock.tryAcquire(timeout).map(ApplicationDriver::ownership);
     }
 

@@ -133,14 +133,13 @@ public final class MomentParser implements ITypeConverter<Moment> {
     }
 
     private static Duration duration(MatchResult span) {
-        Duration unit =
-                switch (span.group(2).charAt(0)) {
-                    case 's' -> Duration.ofSeconds(1);
-                    case 'm' -> Duration.ofMinutes(1);
-                    case 'h' -> Duration.ofHours(1);
-                    case 'd' -> Duration.ofDays(1);
-                    default -> Duration.ofDays(7);
-                };
+        Duration unit = switch (span.group(2).charAt(0)) {
+            case 's' -> Duration.ofSeconds(1);
+            case 'm' -> Duration.ofMinutes(1);
+            case 'h' -> Duration.ofHours(1);
+            case 'd' -> Duration.ofDays(1);
+            default -> Duration.ofDays(7);
+        };
         return unit.multipliedBy(Long.parseLong(span.group(1)));
     }
 

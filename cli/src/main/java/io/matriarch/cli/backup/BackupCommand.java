@@ -273,7 +273,7 @@ public final class BackupCommand implements Callable<Integer> {
             running.stop();
         }
         try {
-            boolean unused = finished.await(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            boolean _ = finished.await(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

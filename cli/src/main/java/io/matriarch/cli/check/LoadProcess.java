@@ -90,16 +90,16 @@ final class LoadProcess {
 
     /** Uses those of the launcher's options that decide how much data fits. */
     private static ProcessBuilder builder(ServerHeap heap, String mainClass) {
-        List<String> command = new ArrayList<>(List.of(
+        List<String> command = List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx" + heap.loadBytes(),
                 "-XX:MaxNewSize=" + Math.min(MAX_YOUNG_BYTES, heap.loadBytes() / YOUNG_DIVISOR),
                 "-XX:+ExitOnOutOfMemoryError",
-                "-Xlog:disable"));
-        if (Runtime.version().feature() >= 25) {
-            command.add("-XX:+UseCompactObjectHeaders");
-        }
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), mainClass));
+                "-XX:+UseCompactObjectHeaders",
+                "-Xlog:disable",
+                "-cp",
+                System.getProperty("java.class.path"),
+                mainClass);
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         // These could override the heap, or start an agent that binds a port.
         builder.environment().keySet().removeAll(Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"));

@@ -193,9 +193,10 @@ public final class Context {
     /** Returns whether there are {@code others}, and all are among the servers. Host names are not resolved. */
     boolean lists(Collection<Address> others) {
         return !others.isEmpty()
-                && others.stream().allMatch(other -> addresses.stream()
-                        .anyMatch(
-                                own -> own.port() == other.port() && own.host().equalsIgnoreCase(other.host())));
+                && others.stream()
+                        .allMatch(other -> addresses.stream()
+                                .anyMatch(own ->
+                                        own.port() == other.port() && own.host().equalsIgnoreCase(other.host())));
     }
 
     /** Returns whether all of {@code members} are among the servers. For a member without a client address, its host decides. */

@@ -11,24 +11,18 @@ final class CandidateEventText {
     private CandidateEventText() {}
 
     static String of(CandidacyEvent event) {
-        if (event instanceof CandidacyEvent.Connected e) {
-            return "connected with session " + Hex.of(e.sessionId());
-        } else if (event instanceof CandidacyEvent.Entered e) {
-            return "created " + shortened(e.path());
-        } else if (event instanceof CandidacyEvent.Waiting e) {
-            return "watches only " + shortened(e.predecessor());
-        } else if (event instanceof CandidacyEvent.Leading e) {
-            return "LEADS; fencing token " + Hex.of(e.leadership().fencingToken());
-        } else if (event instanceof CandidacyEvent.SteppedDown e) {
-            return "stepped down: " + e.reason();
-        } else if (event instanceof CandidacyEvent.Disconnected) {
-            return "lost its connection; the session is still valid";
-        } else if (event instanceof CandidacyEvent.SessionLost e) {
-            return "lost its session " + Hex.of(e.sessionId());
-        } else if (event instanceof CandidacyEvent.Warning e) {
-            return "reports a problem: " + e.message();
-        }
-        return "left the election";
+        return switch (event) {
+            case CandidacyEvent.Connected e -> "connected with session " + Hex.of(e.sessionId());
+            case CandidacyEvent.Entered e -> "created " + shortened(e.path());
+            case CandidacyEvent.Waiting e -> "watches only " + shortened(e.predecessor());
+            case CandidacyEvent.Leading e ->
+                "LEADS; fencing token " + Hex.of(e.leadership().fencingToken());
+            case CandidacyEvent.SteppedDown e -> "stepped down: " + e.reason();
+            case CandidacyEvent.Disconnected _ -> "lost its connection; the session is still valid";
+            case CandidacyEvent.SessionLost e -> "lost its session " + Hex.of(e.sessionId());
+            case CandidacyEvent.Warning e -> "reports a problem: " + e.message();
+            case CandidacyEvent.Closed _ -> "left the election";
+        };
     }
 
     /** Returns whether the event is highlighted in the output. */

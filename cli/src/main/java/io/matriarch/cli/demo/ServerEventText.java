@@ -11,30 +11,25 @@ final class ServerEventText {
 
     /** Returns the text for {@code event}, or null if the demo does not show it. */
     static @Nullable String of(long sid, TraceEvent event) {
-        if (event instanceof TraceEvent.ElectionStarted e) {
-            return "votes for itself " + vote(e.ownVote()) + " in round " + e.round() + ": " + e.trigger();
-        } else if (event instanceof TraceEvent.VoteChanged e) {
-            return "adopts vote " + vote(e.to()) + reason(e);
-        } else if (event instanceof TraceEvent.QuorumAgreed e) {
-            return "sees a quorum for " + vote(e.vote()) + ": " + e.votes() + " of " + e.voters() + " votes";
-        } else if (event instanceof TraceEvent.LeaderDecided e) {
-            return decided(e);
-        } else if (event instanceof TraceEvent.DecisionDropped e) {
-            return "abandons its decision for " + vote(e.vote()) + ": " + e.reason();
-        } else if (event instanceof TraceEvent.PhaseEntered e) {
-            return "enters " + e.phase() + (e.epoch() > 0 ? " of epoch " + e.epoch() : "");
-        } else if (event instanceof TraceEvent.LeaderEstablished e) {
-            return "is the leader of epoch " + e.epoch() + ", starting from zxid " + e.history();
-        } else if (event instanceof TraceEvent.EpochRolledOver e) {
-            return "continues as the leader in epoch " + e.epoch() + ", starting from zxid " + e.history();
-        } else if (event instanceof TraceEvent.LearnerSynced e) {
-            return synced(sid, e);
-        } else if (event instanceof TraceEvent.DigestMismatch e) {
-            return "has a digest mismatch at zxid " + e.zxid() + " and is " + e.consequence();
-        } else if (event instanceof TraceEvent.Warning e) {
-            return "warns: " + e.text();
-        }
-        return null;
+        return switch (event) {
+            case TraceEvent.ElectionStarted e ->
+                "votes for itself " + vote(e.ownVote()) + " in round " + e.round() + ": " + e.trigger();
+            case TraceEvent.VoteChanged e -> "adopts vote " + vote(e.to()) + reason(e);
+            case TraceEvent.QuorumAgreed e ->
+                "sees a quorum for " + vote(e.vote()) + ": " + e.votes() + " of " + e.voters() + " votes";
+            case TraceEvent.LeaderDecided e -> decided(e);
+            case TraceEvent.DecisionDropped e -> "abandons its decision for " + vote(e.vote()) + ": " + e.reason();
+            case TraceEvent.PhaseEntered e -> "enters " + e.phase() + (e.epoch() > 0 ? " of epoch " + e.epoch() : "");
+            case TraceEvent.LeaderEstablished e ->
+                "is the leader of epoch " + e.epoch() + ", starting from zxid " + e.history();
+            case TraceEvent.EpochRolledOver e ->
+                "continues as the leader in epoch " + e.epoch() + ", starting from zxid " + e.history();
+            case TraceEvent.LearnerSynced e -> synced(sid, e);
+            case TraceEvent.DigestMismatch e ->
+                "has a digest mismatch at zxid " + e.zxid() + " and is " + e.consequence();
+            case TraceEvent.Warning e -> "warns: " + e.text();
+            default -> null;
+        };
     }
 
     /** Returns whether the event is highlighted in the output. */

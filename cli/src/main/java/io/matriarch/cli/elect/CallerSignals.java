@@ -9,10 +9,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Restores the blocked and ignored signals of {@code elect}'s caller, which the launcher records. The JVM changes both, and before Java 20
- * it passes its own mask on (JDK-8234262). Neither Java nor a shell can set a mask, so this needs env of GNU coreutils 8.31 or later.
- *
- * <p>The behavior without that env is in docs/reference/elect.md.
+ * Restores the blocked and ignored signals of {@code elect}'s caller, which the launcher records. The JVM changes both. Neither Java nor
+ * a shell can set a mask, so this needs env of GNU coreutils 8.31 or later.
  */
 final class CallerSignals {
     private static final int PROBE_SECONDS = 5;

@@ -74,9 +74,9 @@ final class CommandGuard implements Witness {
                 send("command " + command);
             }
             if (!deadline.isEmpty()) {
-                var unused = request(deadline);
+                var _ = request(deadline);
             }
-            var unused = started.process().onExit().thenAccept(this::ended);
+            var _ = started.process().onExit().thenAccept(this::ended);
             return true;
         } catch (IOException e) {
             errorOutput.accept("cannot start " + program
@@ -116,9 +116,10 @@ final class CommandGuard implements Witness {
     /** Sends the times of {@link Uptime} at which the guard signals and kills the command. Returns the words of its report. */
     synchronized CompletableFuture<List<String>> limit(long stopCentiseconds, long killCentiseconds, String signal) {
         deadline = "deadline " + stopCentiseconds + " " + killCentiseconds + " " + signal;
-        return request(deadline).thenApply(report -> report.filter(words -> !words.isBlank())
-                .map(words -> List.of(words.strip().split(" ", -1)))
-                .orElse(List.of()));
+        return request(deadline)
+                .thenApply(report -> report.filter(words -> !words.isBlank())
+                        .map(words -> List.of(words.strip().split(" ", -1)))
+                        .orElse(List.of()));
     }
 
     /** Notifies the guard that a process has been asked to stop, so that it is not asked again. */

@@ -131,7 +131,7 @@ final class CommandLauncher {
         List<byte[]> typed = ArgumentEncoding.typedBytes(command);
         boolean isExact = true;
         for (int i = 0; i < typed.size(); i++) {
-            isExact &= Arrays.equals(typed.get(i), command.get(i).getBytes(CallerEnvironment.processCharset()));
+            isExact &= Arrays.equals(typed.get(i), command.get(i).getBytes(ArgumentEncoding.charset()));
         }
         List<String> shell = shell();
         if (isExact || shell.isEmpty()) {

@@ -223,7 +223,7 @@ final class CommandSupervisor implements Consumer<CandidacyEvent> {
         CommandProcess started = runner == null ? null : runner.start(leadership, Map.of());
         running = started;
         if (started != null) {
-            var unused = started.ended().thenAccept(code -> ended(started, leadership, code));
+            var _ = started.ended().thenAccept(code -> ended(started, leadership, code));
         }
     }
 
@@ -231,7 +231,7 @@ final class CommandSupervisor implements Consumer<CandidacyEvent> {
     private void ended(CommandProcess process, Leadership leadership, int code) {
         if (process.isStalled() && leadership.isCurrent() && isServing(leadership) && !isLeaving) {
             // The last renewal did not reach the guard. A leader without its command would block the election.
-            CompletableFuture<Void> unused = candidacy.thenAccept(Candidacy::resign);
+            CompletableFuture<Void> _ = candidacy.thenAccept(Candidacy::resign);
         }
         if (process.isStopping()) {
             return;
@@ -239,7 +239,7 @@ final class CommandSupervisor implements Consumer<CandidacyEvent> {
         if (options.isAgain()) {
             infoOutput.accept("the command exited with status " + code + "; rejoining the election in "
                     + options.rest().toSeconds() + " s");
-            CompletableFuture<Void> unused = candidacy.thenAccept(mine -> mine.resign(options.rest()));
+            CompletableFuture<Void> _ = candidacy.thenAccept(mine -> mine.resign(options.rest()));
         } else {
             status.complete(code);
         }

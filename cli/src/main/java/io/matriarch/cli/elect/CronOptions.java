@@ -82,7 +82,7 @@ final class CronOptions {
             listener.accept(own);
             return;
         }
-        ContentWatch unused = session.watchContent(
+        ContentWatch _ = session.watchContent(
                 path + "/zone", content -> content.flatMap(this::inStoredZone).ifPresent(listener));
     }
 

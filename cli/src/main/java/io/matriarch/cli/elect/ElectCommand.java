@@ -461,7 +461,7 @@ public final class ElectCommand implements Callable<Integer> {
         opened.push(prepared::close);
         // Runs first. A job that is being closed shortens its reservation, in case this process is killed.
         opened.push(() -> {
-            CompletableFuture<Void> unused = closeAsync(job, ChronoUnit.FOREVER.getDuration());
+            CompletableFuture<Void> _ = closeAsync(job, ChronoUnit.FOREVER.getDuration());
         });
         cron.followSchedule(
                 schedule, session, path, known -> say("the next scheduled time is " + known.next(Instant.now())));

@@ -84,15 +84,14 @@ final class FollowSummaryFormat {
     }
 
     static String text(DigestDifference difference) {
-        String finding =
-                switch (difference.outcome()) {
-                    case PASSING -> "passing, the digests matched again";
-                    case ENDED -> "lasting, but the digests matched again before the znodes were compared";
-                    case ZNODES_EQUAL -> "lasting, but the znodes were equal";
-                    case ZNODES_DIFFER -> "lasting, and the znodes DIFFERED";
-                    case FUZZY_SNAPSHOT -> "no digest matched after a snapshot that was taken during writes";
-                    case UNDECIDED -> "UNDECIDED, the znodes could not all be compared";
-                };
+        String finding = switch (difference.outcome()) {
+            case PASSING -> "passing, the digests matched again";
+            case ENDED -> "lasting, but the digests matched again before the znodes were compared";
+            case ZNODES_EQUAL -> "lasting, but the znodes were equal";
+            case ZNODES_DIFFER -> "lasting, and the znodes DIFFERED";
+            case FUZZY_SNAPSHOT -> "no digest matched after a snapshot that was taken during writes";
+            case UNDECIDED -> "UNDECIDED, the znodes could not all be compared";
+        };
         return difference.transactions() == 1
                 ? "digest differed at %s: %s".formatted(difference.first(), finding)
                 : "digest differed in %,d transactions from %s to %s: %s"

@@ -108,8 +108,9 @@ final class StatusText {
                 "fsync ms", each(servers, server -> millis(server.fsync(), ServerReport.FsyncLatency::medianMicros)));
         table.numbers("max ms", each(servers, server -> millis(server.fsync(), ServerReport.FsyncLatency::maxMicros)));
         table.numbers("clients", each(servers, server -> Integer.toString(server.clients())));
-        table.text("version", each(servers, server -> ServerRelease.of(server.version())
-                .text()));
+        table.text(
+                "version",
+                each(servers, server -> ServerRelease.of(server.version()).text()));
         boolean isWithoutVersions = table.dropIfWiderThan(width, "version");
         table.dropIfWiderThan(width, "max ms");
         table.dropIfWiderThan(width, "fsync ms");

@@ -40,12 +40,13 @@ final class SessionJson {
             client.users().forEach(node.putArray("users")::add);
         }
         ArrayNode events = root.putArray("events");
-        result.events().forEach(event -> events.addObject()
-                .put("kind", event.kind().name().toLowerCase(Locale.ROOT))
-                .put("time", time(event.timeMillis()))
-                .put("server", event.server())
-                .put("client", event.client().isEmpty() ? null : event.client())
-                .put("connection", event.connection().isEmpty() ? null : event.connection()));
+        result.events()
+                .forEach(event -> events.addObject()
+                        .put("kind", event.kind().name().toLowerCase(Locale.ROOT))
+                        .put("time", time(event.timeMillis()))
+                        .put("server", event.server())
+                        .put("client", event.client().isEmpty() ? null : event.client())
+                        .put("connection", event.connection().isEmpty() ? null : event.connection()));
         text.processes().forEach(root.putArray("processes")::add);
         List<Ephemeral> ephemerals = history.ephemerals();
         if (ephemerals == null) {
@@ -56,11 +57,12 @@ final class SessionJson {
                     .put("path", each.path())
                     .put("position", each.position() == 0 ? null : Integer.valueOf(each.position())));
             ArrayNode leaderships = root.putArray("leaderships");
-            text.leaderships().forEach(each -> leaderships
-                    .addObject()
-                    .put("path", ZnodePath.parentOrRoot(each.path()))
-                    .put("role", SessionText.role(each))
-                    .put("nextSession", each.nextSession() == 0 ? null : Hex.of(each.nextSession())));
+            text.leaderships()
+                    .forEach(each -> leaderships
+                            .addObject()
+                            .put("path", ZnodePath.parentOrRoot(each.path()))
+                            .put("role", SessionText.role(each))
+                            .put("nextSession", each.nextSession() == 0 ? null : Hex.of(each.nextSession())));
         }
         root.put("omittedEphemerals", history.omitted())
                 .put("searchedFromZxid", history.searchedFrom().toString())

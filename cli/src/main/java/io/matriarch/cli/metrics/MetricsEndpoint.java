@@ -46,7 +46,7 @@ public final class MetricsEndpoint implements AutoCloseable {
         server.serve("/readyz", this::sendReadiness);
         server.serve("/metrics", this::sendMetrics);
         ContentWatch probe = session.watchContent(PROBED_PATH, content -> firstResponse.complete(true));
-        var unused = firstResponse.thenRun(probe::close);
+        var _ = firstResponse.thenRun(probe::close);
     }
 
     int port() {

@@ -63,7 +63,7 @@ public final class ArgumentEncoding {
         }
     }
 
-    static Charset charset() {
+    public static Charset charset() {
         return Charset.forName(System.getProperty("sun.jnu.encoding", "UTF-8"));
     }
 }

@@ -1,6 +1,5 @@
 package io.matriarch.cli.option;
 
-import java.nio.charset.Charset;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -42,14 +41,10 @@ public final class CallerEnvironment {
         return builder;
     }
 
-    /** Returns the character set in which this JVM encodes the arguments and the environment of a new process. */
-    public static Charset processCharset() {
-        return Runtime.version().feature() > 17 ? ArgumentEncoding.charset() : Charset.defaultCharset();
-    }
-
     private static Map<String, String> parse(String saved) {
         Map<String, String> variables = new HashMap<>();
-        for (String entry : new String(Base64.getMimeDecoder().decode(saved), processCharset()).split("\0", -1)) {
+        for (String entry :
+                new String(Base64.getMimeDecoder().decode(saved), ArgumentEncoding.charset()).split("\0", -1)) {
             int equals = entry.indexOf('=');
             if (equals > 0) {
                 variables.putIfAbsent(entry.substring(0, equals), entry.substring(equals + 1));

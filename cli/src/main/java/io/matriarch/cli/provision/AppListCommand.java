@@ -168,9 +168,11 @@ final class AppListCommand extends DirectoryCommand.Only {
                         used(app, Shares.Usage::bytes), app.share().maxBytes(), n -> Sizes.scaled((double) n, "B"))));
         table.numbers("clients", column.apply(app -> clients.count(app.name(), subjects.get(app.name())) + partial));
         table.text("state", column.apply(app -> app.revoked() ? "revoked" : "active"));
-        table.text("grants", column.apply(app -> grants(app).entrySet().stream()
-                .map(grant -> grant.getKey() + " (" + grant.getValue() + ")")
-                .collect(Collectors.joining(", "))));
+        table.text(
+                "grants",
+                column.apply(app -> grants(app).entrySet().stream()
+                        .map(grant -> grant.getKey() + " (" + grant.getValue() + ")")
+                        .collect(Collectors.joining(", "))));
         table.lines().forEach(this::print);
     }
 

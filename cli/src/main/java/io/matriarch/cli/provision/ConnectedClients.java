@@ -45,8 +45,9 @@ record ConnectedClients(List<JsonNode> connections, List<String> failures) {
         return connections.stream()
                 .filter(each -> each.has("certificate_subject")
                         ? each.path("certificate_subject").asText().equals(subject)
-                        : each.path("identities").valueStream().anyMatch(id -> id.asText()
-                                .equals("digest:" + name)))
+                        : each.path("identities")
+                                .valueStream()
+                                .anyMatch(id -> id.asText().equals("digest:" + name)))
                 .count();
     }
 }

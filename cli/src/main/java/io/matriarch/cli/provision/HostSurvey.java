@@ -54,8 +54,9 @@ final class HostSurvey {
                 .max(Comparator.comparingLong(Configuration::version))
                 .orElseThrow();
         // The first host may have been named by an alias, or may have been removed.
-        states.keySet().removeIf(host -> members.members().values().stream()
-                .noneMatch(member -> member.addresses().get(0).host().equals(host)));
+        states.keySet()
+                .removeIf(host -> members.members().values().stream()
+                        .noneMatch(member -> member.addresses().get(0).host().equals(host)));
         if (states.isEmpty()) {
             throw new OperationException(
                     "none of the members that " + first + " knows can be inspected. Name a current member.");

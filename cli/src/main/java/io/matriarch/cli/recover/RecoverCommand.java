@@ -136,9 +136,11 @@ public final class RecoverCommand implements Callable<Integer> {
 
     private int fail(String message) {
         spec.commandLine().getOut().flush();
-        ("matriarch recover: " + message).lines().forEach(line -> spec.commandLine()
-                .getErr()
-                .println(line.startsWith("  matriarch ") ? line : Wrapping.atTerminal(line)));
+        ("matriarch recover: " + message)
+                .lines()
+                .forEach(line -> spec.commandLine()
+                        .getErr()
+                        .println(line.startsWith("  matriarch ") ? line : Wrapping.atTerminal(line)));
         spec.commandLine().getErr().flush();
         return ExitCode.SOFTWARE;
     }

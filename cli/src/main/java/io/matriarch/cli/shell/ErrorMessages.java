@@ -23,12 +23,11 @@ final class ErrorMessages {
         } else if (e.code() != KeeperException.Code.BADARGUMENTS || isReserved(subject)) {
             return plain;
         }
-        String hint =
-                switch (command) {
-                    case "create", "set", "setAcl", "setquota", "import" -> "; " + LimitHints.FULL_TREE;
-                    case "ls", "ls2", "export", "getEphemerals" -> "; " + LimitHints.LARGE_LISTING;
-                    default -> "";
-                };
+        String hint = switch (command) {
+            case "create", "set", "setAcl", "setquota", "import" -> "; " + LimitHints.FULL_TREE;
+            case "ls", "ls2", "export", "getEphemerals" -> "; " + LimitHints.LARGE_LISTING;
+            default -> "";
+        };
         return ShellException.failed(plain.kind(), plain.text() + hint);
     }
 

@@ -25,7 +25,6 @@ public final class LineEditor implements AutoCloseable {
 
     /** Opens the terminal. Until it is closed, Ctrl-C outside {@link #read} interrupts the calling thread. */
     public LineEditor(Completer completer) throws IOException {
-        selectProvider();
         terminal = TerminalBuilder.builder().system(true).dumb(true).build();
         reader = reader(terminal, completer, historyFile());
         Thread worker = Thread.currentThread();
@@ -33,25 +32,10 @@ public final class LineEditor implements AutoCloseable {
     }
 
     /** Returns whether standard input and standard output are both a terminal. */
-    @SuppressWarnings("SystemConsoleNull")
+    @SuppressWarnings("SystemConsoleNull") // Java 25 has no console for pipes
     public static boolean hasTerminal() {
         Console console = System.console();
-        try {
-            // Java 22 to 24 also have a console for pipes.
-            return console != null
-                    && (Boolean) Console.class.getMethod("isTerminal").invoke(console);
-        } catch (ReflectiveOperationException beforeJava22) {
-            return true;
-        }
-    }
-
-    private static void selectProvider() {
-        if (Runtime.version().feature() >= 24) {
-            // These JVMs print warnings when JLine loads its native library. This provider runs stty instead.
-            System.getProperties().putIfAbsent(TerminalBuilder.PROP_PROVIDER, TerminalBuilder.PROP_PROVIDER_EXEC);
-            System.getProperties().putIfAbsent(TerminalBuilder.PROP_JNI, "false");
-            System.getProperties().putIfAbsent(TerminalBuilder.PROP_REDIRECT_PIPE_CREATION_MODE, "reflection");
-        }
+        return console != null && console.isTerminal();
     }
 
     /** Returns the entered text; empty after Ctrl-C, and null at the end of the input. */

@@ -158,9 +158,10 @@ final class Verbs {
     /** Finds a command by its name, ignoring case, or by an alias. */
     static Optional<Entry> named(String name) {
         String known = ALIASES.getOrDefault(name, name);
-        return Optional.ofNullable(ALL.get(known)).or(() -> ALL.values().stream()
-                .filter(entry -> entry.name.equalsIgnoreCase(known))
-                .findFirst());
+        return Optional.ofNullable(ALL.get(known))
+                .or(() -> ALL.values().stream()
+                        .filter(entry -> entry.name.equalsIgnoreCase(known))
+                        .findFirst());
     }
 
     /** Suggests a command for a misspelled name. */

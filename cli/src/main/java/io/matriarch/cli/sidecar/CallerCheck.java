@@ -28,7 +28,7 @@ final class CallerCheck implements AutoCloseable {
         }
         InetSocketAddress own = (InetSocketAddress) channel.localAddress();
         channel.config().setAutoRead(false);
-        var unused = CompletableFuture.supplyAsync(() -> users.whyRefused(caller, own), thread)
+        var _ = CompletableFuture.supplyAsync(() -> users.whyRefused(caller, own), thread)
                 .whenCompleteAsync(
                         (refusal, failure) -> {
                             next.accept(failure == null ? refusal : "the caller cannot be identified: " + failure);

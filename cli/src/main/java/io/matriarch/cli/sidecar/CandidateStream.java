@@ -110,7 +110,7 @@ final class CandidateStream {
                 drain = started;
                 report();
             });
-            var unused = started.finished().await(request.graceMillis(), TimeUnit.MILLISECONDS);
+            var _ = started.finished().await(request.graceMillis(), TimeUnit.MILLISECONDS);
         }
     }
 
@@ -241,7 +241,7 @@ final class CandidateStream {
     }
 
     private void disconnect() {
-        var unused = channel.close();
+        var _ = channel.close();
     }
 
     /** Releases the znode at once. Either the service has closed the connection, or its lease has expired. */
@@ -255,7 +255,7 @@ final class CandidateStream {
 
     private void leave(String reason) {
         endReason = reason;
-        var unused = candidacy.closeAsync();
+        var _ = candidacy.closeAsync();
         if (follower != null) {
             follower.close();
             monitor.left(candidacy);
@@ -267,7 +267,7 @@ final class CandidateStream {
     }
 
     private void send(StreamLine line) {
-        var unused = channel.writeAndFlush(new DefaultHttpContent(Unpooled.wrappedBuffer(line.bytes())));
+        var _ = channel.writeAndFlush(new DefaultHttpContent(Unpooled.wrappedBuffer(line.bytes())));
     }
 
     private void schedule(Runnable task, long nanos) {

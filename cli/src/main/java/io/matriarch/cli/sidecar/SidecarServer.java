@@ -70,7 +70,7 @@ final class SidecarServer implements AutoCloseable {
                 listener = bind(bootstrap.channel(NioServerSocketChannel.class), address);
             }
         } catch (IOException e) {
-            var unused = loop.shutdownGracefully(0, 0, TimeUnit.SECONDS);
+            var _ = loop.shutdownGracefully(0, 0, TimeUnit.SECONDS);
             throw e;
         }
     }

@@ -60,12 +60,12 @@ final class StreamHandler extends SimpleChannelInboundHandler<HttpObject> {
 
     @Override
     public void channelActive(ChannelHandlerContext context) {
-        var unused = context.executor().schedule(() -> closeIfUnused(context), REQUEST_SECONDS, TimeUnit.SECONDS);
+        var _ = context.executor().schedule(() -> closeIfUnused(context), REQUEST_SECONDS, TimeUnit.SECONDS);
     }
 
     private void closeIfUnused(ChannelHandlerContext context) {
         if (stream == null) {
-            var unused = context.close();
+            var _ = context.close();
         }
     }
 
@@ -117,12 +117,10 @@ final class StreamHandler extends SimpleChannelInboundHandler<HttpObject> {
             CandidateStream opened = new CandidateStream(context.channel(), session, monitor, parsed, isPost, silence);
             stream = opened;
             if (HttpUtil.is100ContinueExpected(request)) {
-                var unused =
-                        context.write(new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
+                var _ = context.write(new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
             }
             // The body ends with the connection and has no chunks, so that a client needs only to read lines.
-            var unused =
-                    context.write(withHeaders(new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK)));
+            var _ = context.write(withHeaders(new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK)));
             opened.report();
         }
     }
@@ -161,7 +159,7 @@ final class StreamHandler extends SimpleChannelInboundHandler<HttpObject> {
             FullHttpResponse response =
                     new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, status, Unpooled.wrappedBuffer(line.bytes()));
             HttpUtil.setContentLength(response, response.content().readableBytes());
-            var unused = context.writeAndFlush(withHeaders(response)).addListener(ChannelFutureListener.CLOSE);
+            var _ = context.writeAndFlush(withHeaders(response)).addListener(ChannelFutureListener.CLOSE);
         }
     }
 
@@ -178,7 +176,7 @@ final class StreamHandler extends SimpleChannelInboundHandler<HttpObject> {
         if (event == STOPPING && stream != null) {
             stream.end("stopping", "the sidecar is stopping");
         } else if (event == STOPPING) {
-            var unused = context.close();
+            var _ = context.close();
         }
     }
 
@@ -193,7 +191,7 @@ final class StreamHandler extends SimpleChannelInboundHandler<HttpObject> {
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         if (stream == null || cause instanceof IOException) {
-            var unused = context.close();
+            var _ = context.close();
         } else {
             stream.end("failed", cause.toString());
         }

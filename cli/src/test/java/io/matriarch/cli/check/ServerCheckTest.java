@@ -174,8 +174,9 @@ class ServerCheckTest {
         assertThat(check.obstacles()).hasSameSizeAs(refusal.problems());
         String key = setting.replaceAll("[ =].*", "").strip();
         if (!setting.contains("secureClientPort")) {
-            assertThat(check.settings(Effect.REFUSED)).singleElement().satisfies(line -> assertThat(line.key())
-                    .isEqualTo(key));
+            assertThat(check.settings(Effect.REFUSED))
+                    .singleElement()
+                    .satisfies(line -> assertThat(line.key()).isEqualTo(key));
         }
         assertThat(text(check))
                 .contains("The server would not start with", "Errors:")

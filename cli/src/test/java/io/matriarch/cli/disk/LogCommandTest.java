@@ -100,8 +100,9 @@ class LogCommandTest {
         }
         files.flip("log.1", SET_DATA_AT + PAYLOAD + 40);
         Outcome outcome = log("--summary", dir);
-        assertThat(outcome.wrong()).hasSize(2).allSatisfy(line -> assertThat(line)
-                .contains("the leader sends a snapshot"));
+        assertThat(outcome.wrong())
+                .hasSize(2)
+                .allSatisfy(line -> assertThat(line).contains("the leader sends a snapshot"));
         assertThat(outcome.wrong()).last().asString().contains("between 0xd and 0xf are missing");
     }
 

@@ -43,7 +43,7 @@ class CommandGuardTest {
             ChildProcess command = ProcessCommand.of("sleep", "100").start();
             guard.protect(command.pid());
             System.out.println("command " + command.pid());
-            var unused = System.in.read();
+            var _ = System.in.read();
             Runtime.getRuntime().halt(0);
         }
     }

@@ -35,9 +35,11 @@ class ExplainSessionTest {
     @BeforeAll
     static void start() throws Exception {
         String digest = DigestAuthenticationProvider.generateDigest("super:secret");
-        ensemble = TestEnsemble.start(3, settings -> settings.admin(AdminSettings.at("127.0.0.1", FreePorts.next()))
-                .snapCount(20)
-                .superDigest(digest));
+        ensemble = TestEnsemble.start(
+                3,
+                settings -> settings.admin(AdminSettings.at("127.0.0.1", FreePorts.next()))
+                        .snapCount(20)
+                        .superDigest(digest));
     }
 
     @AfterAll
@@ -64,8 +66,9 @@ class ExplainSessionTest {
     /** The log and the session record are written asynchronously. */
     private static String awaitFacts(List<String> args, String... facts) {
         return await().atMost(Duration.ofSeconds(30))
-                .until(() -> explain(args.toArray(String[]::new)), text -> Stream.of(facts)
-                        .allMatch(text::contains));
+                .until(
+                        () -> explain(args.toArray(String[]::new)),
+                        text -> Stream.of(facts).allMatch(text::contains));
     }
 
     private static List<String> online(ZooKeeper client, String... more) {

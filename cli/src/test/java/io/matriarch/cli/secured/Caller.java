@@ -144,12 +144,11 @@ final class Caller {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url))
                 .timeout(SecuredEnsemble.BOUND)
                 .method(method, HttpRequest.BodyPublishers.ofString(body, StandardCharsets.ISO_8859_1));
-        String password =
-                switch (name) {
-                    case "admin" -> SecurityMode.SUPERUSER;
-                    case "owner" -> SecuredEnsemble.SIGN_IN;
-                    default -> name + ":password";
-                };
+        String password = switch (name) {
+            case "admin" -> SecurityMode.SUPERUSER;
+            case "owner" -> SecuredEnsemble.SIGN_IN;
+            default -> name + ":password";
+        };
         if (url.startsWith("http:") && url.contains("/api/")) {
             request.header("X-ZooKeeper-Auth", "digest:" + password);
         } else if (url.startsWith("http:")) {

@@ -66,10 +66,11 @@ final class Inventory {
                 .readTree(read("console/src/main/resources/io/matriarch/console/openapi.json"))
                 .get("paths");
         List<String> routes = new ArrayList<>();
-        paths.fieldNames().forEachRemaining(path -> paths.get(path)
-                .fieldNames()
-                .forEachRemaining(method ->
-                        routes.add("console " + method.toUpperCase(Locale.ROOT) + " " + path.replace("{id}", "1"))));
+        paths.fieldNames()
+                .forEachRemaining(path -> paths.get(path)
+                        .fieldNames()
+                        .forEachRemaining(method -> routes.add(
+                                "console " + method.toUpperCase(Locale.ROOT) + " " + path.replace("{id}", "1"))));
         return routes;
     }
 

@@ -208,7 +208,7 @@ final class SecuredEnsemble implements AutoCloseable {
 
     /** Returns a free port, which stays the same for one name. */
     int port(String name) {
-        return ports.computeIfAbsent(name, unused -> FreePorts.next());
+        return ports.computeIfAbsent(name, _ -> FreePorts.next());
     }
 
     String memberLine(int sid, String role) {

@@ -256,12 +256,11 @@ class ShellValuesTest {
         boolean isObject = random.nextBoolean();
         StringJoiner json = new StringJoiner("," + gap, isObject ? "{" : "[", isObject ? "}" : "]");
         for (int left = random.nextInt(4); left > 0; left--) {
-            String value =
-                    switch (random.nextInt(depth == 0 ? 2 : 3)) {
-                        case 0 -> Integer.toString(random.nextInt());
-                        case 1 -> new TextNode(text()).toString();
-                        default -> json(depth - 1);
-                    };
+            String value = switch (random.nextInt(depth == 0 ? 2 : 3)) {
+                case 0 -> Integer.toString(random.nextInt());
+                case 1 -> new TextNode(text()).toString();
+                default -> json(depth - 1);
+            };
             json.add(isObject ? new TextNode(text()) + ":" + gap + value : value);
         }
         return json.toString();

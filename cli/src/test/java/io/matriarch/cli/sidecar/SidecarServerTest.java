@@ -185,7 +185,7 @@ class SidecarServerTest {
         client.await("leading");
         CompletableFuture<Long> leadsAt = successor();
         if (end.equals("stopping")) {
-            var unused = stopSidecar();
+            var _ = stopSidecar();
         } else if (end.equals("failed")) {
             client.heartbeat("noon");
         }

@@ -77,7 +77,7 @@ class SecretChangeTest {
                     .sessionTimeout(SESSION_TIMEOUT)
                     .onLastWillChange(isLeft -> System.out.println(isLeft ? "will left" : "will lost"))
                     .start();
-            var unused = session.candidacy(arguments[1]).start().awaitLeadership(BOUND);
+            var _ = session.candidacy(arguments[1]).start().awaitLeadership(BOUND);
             System.out.println("leading");
             Thread.currentThread().join();
         }
@@ -140,8 +140,10 @@ class SecretChangeTest {
     }
 
     private void awaitServing() {
-        await("serving").atMost(BOUND).until(() -> servers.values().stream()
-                .allMatch(server -> server.status().isServing()));
+        await("serving")
+                .atMost(BOUND)
+                .until(() -> servers.values().stream()
+                        .allMatch(server -> server.status().isServing()));
     }
 
     private void startOwners() throws IOException {

@@ -24,9 +24,10 @@ class MixedServerListsTest {
     void withEqualHistories_allAgreeOnAServerThatBothListsHave() {
         for (int seed = 0; seed < 100; seed++) {
             run(seed, 10);
-            assertThat(servers.values()).as("seed %d", seed).allSatisfy(server -> assertThat(
-                            server.attempt.candidate().value())
-                    .isEqualTo(3));
+            assertThat(servers.values())
+                    .as("seed %d", seed)
+                    .allSatisfy(server ->
+                            assertThat(server.attempt.candidate().value()).isEqualTo(3));
             assertThat(List.of(servers.get(2L).decidedFor(), servers.get(4L).decidedFor()))
                     .as("seed %d", seed)
                     .containsOnly(3L);

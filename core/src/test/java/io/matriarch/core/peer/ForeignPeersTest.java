@@ -170,12 +170,11 @@ class ForeignPeersTest {
         PeerFixture server = new PeerFixture(
                 1, 3, new MemoryDisk().log(entries(1, 1, 4)).epochs(1, 1).marked(mark));
         Zxid voted = Zxid.of(1, counter);
-        HistoryClaim claim =
-                switch (sender) {
-                    case "matriarch" -> new HistoryClaim(EnsembleId.NONE, false, voted, null);
-                    case "blank" -> blank(EnsembleId.NONE);
-                    default -> null;
-                };
+        HistoryClaim claim = switch (sender) {
+            case "matriarch" -> new HistoryClaim(EnsembleId.NONE, false, voted, null);
+            case "blank" -> blank(EnsembleId.NONE);
+            default -> null;
+        };
 
         server.claims(2, PeerState.LOOKING, 3, voted, claim);
         assertThat(server.toldTo(3).contains("LOOKING (3, (1," + counter + "), 1)"))

@@ -361,8 +361,9 @@ class OnlineRestoreTest {
         while (!server.unstored().isEmpty()) {
             server.stored();
         }
-        assertThat(server.effects(Effect.FinishSnapshot.class)).singleElement().matches(snapshot -> snapshot.zxid()
-                .isAfter(Zxid.ofRestored(LED)));
+        assertThat(server.effects(Effect.FinishSnapshot.class))
+                .singleElement()
+                .matches(snapshot -> snapshot.zxid().isAfter(Zxid.ofRestored(LED)));
     }
 
     @Test

@@ -95,7 +95,8 @@ class PeerStartupTest {
     @Test
     void aRecoveredTreeAtItsMemoryLimitIsReported() {
         one.with(new MemoryBudget(1L << 30, one.peer().tree().heapBytes()));
-        assertThat(one.traced(TraceEvent.Warning.class)).singleElement().matches(warning -> warning.text()
-                .contains("-Xmx"));
+        assertThat(one.traced(TraceEvent.Warning.class))
+                .singleElement()
+                .matches(warning -> warning.text().contains("-Xmx"));
     }
 }

@@ -80,7 +80,7 @@ class ProvisionalCopyTest {
     }
 
     private RepairDecoder decoderOf(PeerFixture receiver, PeerFixture sender) {
-        return decoders.computeIfAbsent(List.of(receiver, sender), unused -> new RepairDecoder());
+        return decoders.computeIfAbsent(List.of(receiver, sender), _ -> new RepairDecoder());
     }
 
     private void restart(PeerFixture server) {
@@ -165,8 +165,9 @@ class ProvisionalCopyTest {
 
         PeerFixture one = new PeerFixture(1, 3);
         exchange(wiped, two, one);
-        assertThat(List.of(one, two)).allMatch(server -> server.effects(Effect.ConnectToLeader.class).stream()
-                .anyMatch(dial -> dial.leader().value() == 3));
+        assertThat(List.of(one, two))
+                .allMatch(server -> server.effects(Effect.ConnectToLeader.class).stream()
+                        .anyMatch(dial -> dial.leader().value() == 3));
     }
 
     @Test

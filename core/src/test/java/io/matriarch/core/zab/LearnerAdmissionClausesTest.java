@@ -75,8 +75,9 @@ class LearnerAdmissionClausesTest {
             leader.afterMillis(PeerFixture.TICK);
             two.echoesLast();
         }
-        assertThat(leader.effects(Effect.CloseLink.class)).singleElement().satisfies(close -> assertThat(close.reason())
-                .contains("server 1", "silent"));
+        assertThat(leader.effects(Effect.CloseLink.class))
+                .singleElement()
+                .satisfies(close -> assertThat(close.reason()).contains("server 1", "silent"));
     }
 
     /** A learner responds to no PING before UPTODATE. */

@@ -159,8 +159,9 @@ class ObserverMasterClausesTest {
         assertThat(observer.got()).doesNotContain("CLOSED");
         script.proposes(entry(2, 2)).commits(z(2, 2));
         assertThat(observer.got()).endsWith("CLOSED");
-        assertThat(follower.traced(TraceEvent.Warning.class)).anySatisfy(warning -> assertThat(warning.text())
-                .contains("unlisted observer (ID 5)", "observerMaster.sizeLimit"));
+        assertThat(follower.traced(TraceEvent.Warning.class))
+                .anySatisfy(warning ->
+                        assertThat(warning.text()).contains("unlisted observer (ID 5)", "observerMaster.sizeLimit"));
     }
 
     @Test

@@ -43,7 +43,7 @@ record Manifest(List<JsonObject> objects) {
             Class<?> model = model(object);
             try {
                 model.getMethod("validateJsonElement", JsonElement.class).invoke(null, object);
-                Object unused = JSON.getGson().fromJson(object, model);
+                Object _ = JSON.getGson().fromJson(object, model);
             } catch (InvocationTargetException e) {
                 faults.add(model.getSimpleName() + ": " + e.getCause().getMessage());
             } catch (JsonParseException e) {

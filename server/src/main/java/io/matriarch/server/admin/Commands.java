@@ -54,8 +54,9 @@ final class Commands {
                     "last_snapshot lsnp",
                     (server, request) -> blocking(() -> ServerReports.lastSnapshot(server.config()))),
             Command.ofService("leader lead", (server, request) -> EnsembleReports.leader(server)),
-            Command.always("monitor mntr", (server, request) -> readings(server, request)
-                    .thenApply(Readings::monitorFields)),
+            Command.always(
+                    "monitor mntr",
+                    (server, request) -> readings(server, request).thenApply(Readings::monitorFields)),
             Command.ofService("observer_connection_stat_reset orst", now -> {
                         now.resetObservers();
                         return Map.of();

@@ -103,9 +103,9 @@ final class ClosingOutput {
 
     private void evictAbove(long limitBytes, int keptConnections) {
         while (usedBytes > limitBytes && unread.size() > keptConnections) {
-            Map.Entry<Outbox, Unread> largest =
-                    Collections.max(unread.entrySet(), Comparator.comparingLong(each -> each.getKey()
-                            .backlogBytes()));
+            Map.Entry<Outbox, Unread> largest = Collections.max(
+                    unread.entrySet(),
+                    Comparator.comparingLong(each -> each.getKey().backlogBytes()));
             Outbox outbox = largest.getKey();
             Consumer<String> evict = largest.getValue().evict;
             remove(outbox);

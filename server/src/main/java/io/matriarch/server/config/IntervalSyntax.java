@@ -28,14 +28,13 @@ final class IntervalSyntax implements Syntax<Long> {
                     settings);
             return null;
         }
-        TimeUnit unit =
-                switch (interval.group(2)) {
-                    case "ms" -> TimeUnit.MILLISECONDS;
-                    case "s" -> TimeUnit.SECONDS;
-                    case "m" -> TimeUnit.MINUTES;
-                    case "d" -> TimeUnit.DAYS;
-                    default -> TimeUnit.HOURS;
-                };
+        TimeUnit unit = switch (interval.group(2)) {
+            case "ms" -> TimeUnit.MILLISECONDS;
+            case "s" -> TimeUnit.SECONDS;
+            case "m" -> TimeUnit.MINUTES;
+            case "d" -> TimeUnit.DAYS;
+            default -> TimeUnit.HOURS;
+        };
         // Deviation: ZooKeeper 3.10 overflows above 24 days, which can disable purging.
         return new BigInteger(interval.group(1))
                 .multiply(BigInteger.valueOf(unit.toMillis(1)))

@@ -201,15 +201,14 @@ final class JaasParser {
 
     private ParseException unexpected(String expected) {
         Token found = tokens.element();
-        String hint =
-                switch (found.type()) {
-                    case StreamTokenizer.TT_EOF -> ", but the file ends there";
-                    case '#' -> "; comments start with //, not #";
-                    case '\'' -> "; use double quotes";
-                    case ',' -> "; separate options with spaces, not commas";
-                    case '@', ':' -> "; put double quotes around a name or value with special characters";
-                    default -> "";
-                };
+        String hint = switch (found.type()) {
+            case StreamTokenizer.TT_EOF -> ", but the file ends there";
+            case '#' -> "; comments start with //, not #";
+            case '\'' -> "; use double quotes";
+            case ',' -> "; separate options with spaces, not commas";
+            case '@', ':' -> "; put double quotes around a name or value with special characters";
+            default -> "";
+        };
         return error(found, "expected " + expected + hint);
     }
 

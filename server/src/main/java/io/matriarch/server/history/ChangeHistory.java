@@ -216,12 +216,11 @@ public final class ChangeHistory {
             index = change.header().zxid().equals(zxid) ? index + 1 : 0;
             zxid = change.header().zxid();
             if (!zxid.equals(from.zxid()) || index >= from.seen()) {
-                Change.Kind kind =
-                        switch (change.operation()) {
-                            case CREATE -> Change.Kind.CREATED;
-                            case DELETE -> Change.Kind.DELETED;
-                            default -> Change.Kind.CHANGED;
-                        };
+                Change.Kind kind = switch (change.operation()) {
+                    case CREATE -> Change.Kind.CREATED;
+                    case DELETE -> Change.Kind.DELETED;
+                    default -> Change.Kind.CHANGED;
+                };
                 visible.add(new Change(zxid, index, kind, change.path()));
             }
         }

@@ -73,9 +73,10 @@ final class BeanFactory {
                 .attribute("InitLimit", "int", config::initLimit)
                 .attribute("SyncLimit", "int", config::syncLimit)
                 .attribute("SslQuorum", "boolean", () -> config.quorumTls().isPresent())
-                .attribute("PortUnification", "boolean", () -> config.quorumTls()
-                        .map(QuorumTls::isUnified)
-                        .orElse(false))
+                .attribute(
+                        "PortUnification",
+                        "boolean",
+                        () -> config.quorumTls().map(QuorumTls::isUnified).orElse(false))
                 .attribute("ObserverElectionDelayMS", "long", () ->
                         (long) config.observers().core().electionDelayMillis())
                 .attribute(
@@ -89,9 +90,10 @@ final class BeanFactory {
         return bean.attribute("State", TEXT, () -> status(status -> stateOf(status.role())))
                 .attribute("InitLimit", "int", config::initLimit)
                 .attribute("SyncLimit", "int", config::syncLimit)
-                .attribute("ElectionType", "int", () -> config.leadership()
-                        .algorithm()
-                        .number())
+                .attribute(
+                        "ElectionType",
+                        "int",
+                        () -> config.leadership().algorithm().number())
                 .attribute(
                         "ConfigVersion",
                         "long",
@@ -204,12 +206,14 @@ final class BeanFactory {
     /** Builds the common part for leaders and followers, which both synchronize other servers. */
     private Bean syncing() {
         return serving()
-                .attribute("MaxConcurrentSnapSyncs", "int", () -> config.observers()
-                        .core()
-                        .maxSnapSyncs())
-                .attribute("MaxConcurrentDiffSyncs", "int", () -> config.observers()
-                        .core()
-                        .maxDiffSyncs());
+                .attribute(
+                        "MaxConcurrentSnapSyncs",
+                        "int",
+                        () -> config.observers().core().maxSnapSyncs())
+                .attribute(
+                        "MaxConcurrentDiffSyncs",
+                        "int",
+                        () -> config.observers().core().maxDiffSyncs());
     }
 
     /** Builds {@code name2=Follower} or {@code name2=Observer}. */

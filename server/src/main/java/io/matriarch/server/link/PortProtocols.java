@@ -78,12 +78,11 @@ public final class PortProtocols {
     private void warn(String host, Protocol protocol, boolean lacksTls) {
         String text = "a connection from " + host + " to the " + name + " sent " + protocol.description() + "; "
                 + advice(protocol, lacksTls);
-        TraceEvent.Topic topic =
-                switch (service) {
-                    case ELECTION -> TraceEvent.Topic.ELECTION;
-                    case QUORUM -> TraceEvent.Topic.ZAB;
-                    case CLIENTS, HTTP -> TraceEvent.Topic.SESSION;
-                };
+        TraceEvent.Topic topic = switch (service) {
+            case ELECTION -> TraceEvent.Topic.ELECTION;
+            case QUORUM -> TraceEvent.Topic.ZAB;
+            case CLIENTS, HTTP -> TraceEvent.Topic.SESSION;
+        };
         log.traceLimited(this, List.of(host, protocol), new TraceEvent.Warning(topic, text));
     }
 

@@ -101,11 +101,12 @@ public final class Readings {
     /** Returns the response to {@code mntr}, with one line per field. */
     public String mntr() {
         StringBuilder text = new StringBuilder();
-        monitorFields().forEach((key, value) -> text.append("zk_")
-                .append(key)
-                .append('\t')
-                .append(value)
-                .append('\n'));
+        monitorFields()
+                .forEach((key, value) -> text.append("zk_")
+                        .append(key)
+                        .append('\t')
+                        .append(value)
+                        .append('\n'));
         return text.toString();
     }
 }

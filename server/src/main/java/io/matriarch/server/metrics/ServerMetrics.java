@@ -101,12 +101,11 @@ public final class ServerMetrics {
                 snapshotStartNanos = System.nanoTime();
             }
         } else if (event instanceof TraceEvent.EnsembleNameChecked check) {
-            Counter counter =
-                    switch (check.result()) {
-                        case MATCHED -> ensembleNameMatches;
-                        case SKIPPED -> ensembleNameSkips;
-                        case MISMATCHED -> ensembleNameMismatches;
-                    };
+            Counter counter = switch (check.result()) {
+                case MATCHED -> ensembleNameMatches;
+                case SKIPPED -> ensembleNameSkips;
+                case MISMATCHED -> ensembleNameMismatches;
+            };
             counter.increment();
         } else if (event instanceof TraceEvent.QuotaRejected rejected) {
             quotaRejections.of(QuotaTotals.namespaceOf(rejected.path())).increment();

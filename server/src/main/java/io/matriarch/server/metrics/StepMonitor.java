@@ -81,8 +81,11 @@ public final class StepMonitor {
                         cpuClock.set(threads::getCurrentThreadCpuTime);
                     }
                 });
-        return new StepMonitor(metrics, log, System::nanoTime, () -> Objects.requireNonNull(cpuClock.get())
-                .getAsLong());
+        return new StepMonitor(
+                metrics,
+                log,
+                System::nanoTime,
+                () -> Objects.requireNonNull(cpuClock.get()).getAsLong());
     }
 
     /** Must be called before each step. */

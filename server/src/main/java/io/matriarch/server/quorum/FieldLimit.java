@@ -20,14 +20,13 @@ record FieldLimit(int juteMaxBuffer) {
      */
     @Nullable
     String explain(int packetType, long sizeBytes) {
-        String what =
-                switch (packetType) {
-                    case PacketType.PROPOSAL, PacketType.INFORM, PacketType.INFORMANDACTIVATE -> "a transaction";
-                    case PacketType.SNAP -> "a snapshot with a znode or ACL";
-                    case PacketType.REQUEST -> "a client's request";
-                    case PacketType.PING -> "a list of sessions";
-                    default -> null;
-                };
+        String what = switch (packetType) {
+            case PacketType.PROPOSAL, PacketType.INFORM, PacketType.INFORMANDACTIVATE -> "a transaction";
+            case PacketType.SNAP -> "a snapshot with a znode or ACL";
+            case PacketType.REQUEST -> "a client's request";
+            case PacketType.PING -> "a list of sessions";
+            default -> null;
+        };
         return what == null || sizeBytes > MAX_BYTES
                 ? null
                 : "sent " + what + " of " + sizeBytes + " bytes, but this server has jute.maxbuffer=" + juteMaxBuffer

@@ -1,7 +1,6 @@
 package io.matriarch.server.sasl;
 
-import java.security.PrivilegedActionException;
-import java.security.PrivilegedExceptionAction;
+import java.util.concurrent.CompletionException;
 import javax.security.auth.Subject;
 import javax.security.sasl.SaslException;
 import org.jspecify.annotations.Nullable;
@@ -32,9 +31,9 @@ final class SubjectRunner {
             return step.take();
         }
         try {
-            return Subject.doAs(subject, (PrivilegedExceptionAction<T>) step::take);
-        } catch (PrivilegedActionException e) {
-            if (e.getException() instanceof SaslException failure) {
+            return Subject.callAs(subject, step::take);
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof SaslException failure) {
                 throw new SaslException(KerberosFailure.explain(failure), failure);
             }
             throw new SaslException(KerberosFailure.explain(e), e);

@@ -363,12 +363,11 @@ final class WaitReport {
      * for a good reason unless the voter leads or wants to.
      */
     static String describeVote(ServerId voter, PeerState state, ServerId leader, @Nullable Obstacle way) {
-        String stand =
-                switch (state) {
-                    case LEADING -> "it is the leader";
-                    case FOLLOWING, OBSERVING -> "it follows server " + leader;
-                    case LOOKING -> leader.value() < 0 ? "it votes for no server" : "it votes for server " + leader;
-                };
+        String stand = switch (state) {
+            case LEADING -> "it is the leader";
+            case FOLLOWING, OBSERVING -> "it follows server " + leader;
+            case LOOKING -> leader.value() < 0 ? "it votes for no server" : "it votes for server " + leader;
+        };
         return way == null || !leader.equals(voter)
                 ? stand
                 : stand + ", but this server cannot follow it: on its quorum port, " + way.text()

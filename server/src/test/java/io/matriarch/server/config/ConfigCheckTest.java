@@ -143,9 +143,10 @@ class ConfigCheckTest {
     @Test
     void everySupportedKeyHasAnExplanation() {
         ServerConfig alone = ServerConfig.builder().dataDir(dir).build();
-        assertThat(ConfigKeys.supported()).allSatisfy(key -> assertThat(ConfigKeys.effectOf(key, alone))
-                .as(key)
-                .isNotBlank()
-                .isNotEqualTo(Explanation.NONE));
+        assertThat(ConfigKeys.supported())
+                .allSatisfy(key -> assertThat(ConfigKeys.effectOf(key, alone))
+                        .as(key)
+                        .isNotBlank()
+                        .isNotEqualTo(Explanation.NONE));
     }
 }

@@ -102,13 +102,12 @@ class KeyAdviceTest {
     }
 
     private static boolean isRead(Key<?> key, String typed) {
-        List<String> prefixes =
-                switch (key.source()) {
-                    case FILE, MEMBERSHIP -> List.of("");
-                    case FILE_OR_PROPERTY -> List.of("", "-Dzookeeper.");
-                    case JVM_OPTION -> List.of("-D");
-                    case ANY -> List.of("", "-Dzookeeper.", "-D");
-                };
+        List<String> prefixes = switch (key.source()) {
+            case FILE, MEMBERSHIP -> List.of("");
+            case FILE_OR_PROPERTY -> List.of("", "-Dzookeeper.");
+            case JVM_OPTION -> List.of("-D");
+            case ANY -> List.of("", "-Dzookeeper.", "-D");
+        };
         String suffix = key.source() == Key.Source.MEMBERSHIP ? "\\d*" : key.isPrefix() ? ".+" : "";
         return prefixes.stream().anyMatch(prefix -> typed.matches(Pattern.quote(prefix + key) + suffix));
     }

@@ -148,8 +148,9 @@ class ServerConfigTest {
         Files.writeString(dir.resolve("myid"), "1");
         ServerConfig config = read(GROUPED + "group.7=1:2\ngroup.2=3\nweight.3=0\n");
 
-        assertThat(config.groups()).hasValueSatisfying(groups -> assertThat(groups.weight(new ServerId(3)))
-                .isZero());
+        assertThat(config.groups())
+                .hasValueSatisfying(
+                        groups -> assertThat(groups.weight(new ServerId(3))).isZero());
         assertThat(config.configText())
                 .endsWith(":participant\nserver.4=d:2888:3888:observer\ngroup.2=3\ngroup.7=1:2\nweight.3=0\nversion=0");
     }

@@ -38,7 +38,7 @@ final class TreeShapes {
 
     private void run() {
         ledger.setLayout(JvmHeap.layout(), () -> tree);
-        var unused = liveBytes(); // loads the management classes
+        var _ = liveBytes(); // loads the management classes
         for (int size : new int[] {0, 100, 1000, 10_000, 100_000, 1_000_000}) {
             measure("data of " + size, 85, i -> create("/n" + i, size));
         }

@@ -353,8 +353,9 @@ class TlsContextTest {
         TestIdentity clients = TestIdentity.root("clients", TestIdentity.newKeys("EC"), 20);
         pem("ca.pem", ca.certificatePem() + clients.certificatePem());
         assertThat(forClients(ClientAuth.NEED).warnings(Instant.now(), MONTH))
-                .satisfiesExactly(line -> assertThat(line).contains("CN=middle", "key.pem"), line -> assertThat(line)
-                        .contains("CN=clients", "ca.pem"));
+                .satisfiesExactly(
+                        line -> assertThat(line).contains("CN=middle", "key.pem"),
+                        line -> assertThat(line).contains("CN=clients", "ca.pem"));
         assertThat(forClients(ClientAuth.NONE).warnings(Instant.now(), MONTH)).hasSize(1);
     }
 

@@ -229,8 +229,9 @@ final class HostLinks {
             dial(connect.link(), dialler -> host.world().dialQuorumPort(host.sid(), leader, dialler));
         } else if (effect instanceof Effect.ConnectToObserverMaster connect) {
             int master = (int) connect.master().value();
-            dial(connect.link(), dialler -> host.world()
-                    .dialServer(host.sid(), master, SimHost::observerPort, dialler));
+            dial(
+                    connect.link(),
+                    dialler -> host.world().dialServer(host.sid(), master, SimHost::observerPort, dialler));
         } else if (effect instanceof Effect.ProbeHost ask) {
             askMachine(ask.link());
         } else if (effect instanceof Effect.ListenForObservers) {

@@ -79,8 +79,9 @@ final class RandomFaultInjector {
             world.tally().count(CoverageCounters.FOCUS, focus.name());
         }
         for (SimHost host : world.hosts()) {
-            host.disk().onFault(fault -> world.tally()
-                    .injected(fault instanceof PowerLoss ? Fault.POWER_LOSS_IN_WRITE : Fault.DISK_ERROR));
+            host.disk()
+                    .onFault(fault -> world.tally()
+                            .injected(fault instanceof PowerLoss ? Fault.POWER_LOSS_IN_WRITE : Fault.DISK_ERROR));
         }
         drawn.removeAll(storageFaults.unsupported());
         drawn.removeAll(treeFaults.unsupported());
@@ -200,8 +201,10 @@ final class RandomFaultInjector {
             case SLOW_PROCESSORS -> slowProcessors(host);
             case STOP -> ifUp(host, () -> host.server().requestStop());
             case TRANSFER ->
-                ifUp(host, () -> host.server()
-                        .requestTransfer(random.pick(world.hosts()).sid()));
+                ifUp(
+                        host,
+                        () -> host.server()
+                                .requestTransfer(random.pick(world.hosts()).sid()));
             case CLOCK_JUMP -> host.clock().jumpWall(random.between(-HOUR_MILLIS, HOUR_MILLIS));
             case CLIENT_SILENCE ->
                 client().vanish(random.between(10, 3L * world.plan().sessionTimeoutMillis()) * MILLI);
@@ -264,14 +267,18 @@ final class RandomFaultInjector {
 
     private void delay() {
         world.conditions().spikes(random.below(3) / 10.0, random.between(1, 400) * MILLI);
-        world.heap().after(random.between(100, 3000) * MILLI, () -> world.conditions()
-                .spikes(0, 0));
+        world.heap()
+                .after(
+                        random.between(100, 3000) * MILLI,
+                        () -> world.conditions().spikes(0, 0));
     }
 
     private void loseNotifications() {
         world.conditions().notificationLoss(random.below(8) / 10.0);
-        world.heap().after(random.between(500, 4000) * MILLI, () -> world.conditions()
-                .notificationLoss(0));
+        world.heap()
+                .after(
+                        random.between(500, 4000) * MILLI,
+                        () -> world.conditions().notificationLoss(0));
     }
 
     private void slowDisk(SimHost host) {

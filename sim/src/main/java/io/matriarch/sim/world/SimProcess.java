@@ -314,7 +314,7 @@ final class SimProcess implements HostedServer {
     }
 
     private RepairDecoder repairsOf(int sid) {
-        return repairs.computeIfAbsent(sid, unused -> new RepairDecoder());
+        return repairs.computeIfAbsent(sid, _ -> new RepairDecoder());
     }
 
     private void perform(Effect effect) {

@@ -44,25 +44,20 @@ final class TraceText {
     }
 
     static String of(Effect effect) {
-        if (effect instanceof Effect.SendNotification send) {
-            return "sends to s" + send.to() + ": " + of(send.notification());
-        } else if (effect instanceof Effect.SendPacket send) {
-            return "sends on " + send.link() + ": " + of(send.packet());
-        } else if (effect instanceof Effect.SendSnapshotPiece send) {
-            return "sends on " + send.link() + ": " + of(send.piece());
-        } else if (effect instanceof Effect.SendReply send) {
-            return "replies on " + send.link() + ": " + send.reply();
-        } else if (effect instanceof Effect.Append append) {
-            return "#" + append.ticket() + " appends " + append.entry().zxid() + " "
-                    + txn(append.entry().payload());
-        } else if (effect instanceof Effect.Trace trace) {
-            return "trace " + trace.event();
-        } else if (effect instanceof Effect.StorageEffect storage) {
-            return "#" + storage.ticket() + " " + storage;
-        } else if (effect instanceof Effect.WriteSnapshot write) {
-            return "writes snapshot " + write.snapshotId() + " at " + write.zxid() + ": " + of(write.piece());
-        }
-        return effect.toString();
+        return switch (effect) {
+            case Effect.SendNotification send -> "sends to s" + send.to() + ": " + of(send.notification());
+            case Effect.SendPacket send -> "sends on " + send.link() + ": " + of(send.packet());
+            case Effect.SendSnapshotPiece send -> "sends on " + send.link() + ": " + of(send.piece());
+            case Effect.SendReply send -> "replies on " + send.link() + ": " + send.reply();
+            case Effect.Append append ->
+                "#" + append.ticket() + " appends " + append.entry().zxid() + " "
+                        + txn(append.entry().payload());
+            case Effect.Trace trace -> "trace " + trace.event();
+            case Effect.StorageEffect storage -> "#" + storage.ticket() + " " + storage;
+            case Effect.WriteSnapshot write ->
+                "writes snapshot " + write.snapshotId() + " at " + write.zxid() + ": " + of(write.piece());
+            default -> effect.toString();
+        };
     }
 
     static String of(Notification vote) {

@@ -67,8 +67,10 @@ class DatagramLeaderLossTest {
         world.datagrams().disturb(disturbed, disturbed, disturbed);
         world.hosts().forEach(SimHost::start);
         for (int i = 0; i < LOSSES_IN_A_WORLD && millis.size() < LOSSES; i++) {
-            until(world, () -> world.hosts().stream()
-                    .allMatch(host -> host.isUp() && host.server().isServing()));
+            until(
+                    world,
+                    () -> world.hosts().stream()
+                            .allMatch(host -> host.isUp() && host.server().isServing()));
             run(world, random.between(500, 3_000));
             SimHost dead = world.leader();
             assertThat(dead).isNotNull();

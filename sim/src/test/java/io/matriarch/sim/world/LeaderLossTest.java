@@ -108,8 +108,11 @@ class LeaderLossTest {
                 false);
         world.hosts().forEach(SimHost::start);
         for (int i = 0; i < LOSSES_IN_A_WORLD && losses.all.size() < LOSSES; i++) {
-            until(world, 10, () -> world.hosts().stream()
-                    .allMatch(host -> host.isUp() && host.server().isServing()));
+            until(
+                    world,
+                    10,
+                    () -> world.hosts().stream()
+                            .allMatch(host -> host.isUp() && host.server().isServing()));
             run(world, 1_000 * random.between(500, 3_000));
             SimHost dead = world.leader();
             dead.stop();

@@ -85,8 +85,9 @@ class ObserverMasterHoleTest {
                     reachesTheHole();
                     world.until(() -> world.applied(OBSERVER).equals(world.applied(LEADER)) && writer.isOver());
                 }))
-                .isInstanceOfSatisfying(InvariantViolation.class, violation -> assertThat(violation.invariant())
-                        .isEqualTo(Invariant.PREFIX_CONSISTENCY))
+                .isInstanceOfSatisfying(
+                        InvariantViolation.class,
+                        violation -> assertThat(violation.invariant()).isEqualTo(Invariant.PREFIX_CONSISTENCY))
                 .hasMessageContaining("server " + OBSERVER);
     }
 }

@@ -185,8 +185,10 @@ class MatriarchExtensionTest {
         isFailing = true;
         TestExecutionSummary summary = run(WrongParameter.class);
         isFailing = false;
-        assertThat(summary.getFailures()).singleElement().satisfies(failure -> assertThat(failure.getException())
-                .hasMessageContaining("a parameter of type TestServer needs an ensemble of one server, not 2"));
+        assertThat(summary.getFailures())
+                .singleElement()
+                .satisfies(failure -> assertThat(failure.getException())
+                        .hasMessageContaining("a parameter of type TestServer needs an ensemble of one server, not 2"));
         assertThat(RUN).isEmpty();
     }
 

@@ -51,9 +51,10 @@ class DeclaredPartsTest {
 
     @Test
     void nameSelectsOnePart_soThatEachNightlyJobRunsOne() {
-        assertThat(parts).allSatisfy(part -> assertThat(parts)
-                .filteredOn(other -> other.isSelectedBy(part.name()))
-                .hasSize(1));
+        assertThat(parts)
+                .allSatisfy(part -> assertThat(parts)
+                        .filteredOn(other -> other.isSelectedBy(part.name()))
+                        .hasSize(1));
     }
 
     @Test
@@ -86,9 +87,10 @@ class DeclaredPartsTest {
         List<String> classes = Stream.concat(testClasses("tooling/compat").stream(), Stream.of("New" + suffix))
                 .filter(name -> name.endsWith(suffix))
                 .toList();
-        assertThat(classes).allSatisfy(name -> assertThat(selections)
-                .filteredOn(selection -> selects(selection, name))
-                .hasSize(1));
+        assertThat(classes)
+                .allSatisfy(name -> assertThat(selections)
+                        .filteredOn(selection -> selects(selection, name))
+                        .hasSize(1));
         assertThat(selections).allMatch(selection -> classes.stream().anyMatch(name -> selects(selection, name)));
     }
 

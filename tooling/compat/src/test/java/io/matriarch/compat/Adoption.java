@@ -121,8 +121,9 @@ public final class Adoption implements AutoCloseable {
         assertThat(leader()).isSameAs(first);
         awaitWrites.run();
         leader.start();
-        await("a ZooKeeper server to lead").atMost(BOUND).until(() -> others().stream()
-                .anyMatch(server -> hasMode(server.clientAddress(), "leader")));
+        await("a ZooKeeper server to lead")
+                .atMost(BOUND)
+                .until(() -> others().stream().anyMatch(server -> hasMode(server.clientAddress(), "leader")));
         awaitServing();
     }
 

@@ -50,9 +50,10 @@ class ClientTlsChangesMatrix {
     void certificateIsRenewedUnderLoad(Flavor flavor) throws Exception {
         int port = FreePorts.next();
         Path key = certificates.issue("server-" + flavor, TlsSetup.LOOPBACK);
-        EnsembleProcess alone = SERVERS.create("renewed-" + flavor, List.of(flavor), options -> certificates
-                .serving(options, port, key)
-                .withSetting("client.certReload", "true"));
+        EnsembleProcess alone = SERVERS.create(
+                "renewed-" + flavor,
+                List.of(flavor),
+                options -> certificates.serving(options, port, key).withSetting("client.certReload", "true"));
         alone.startAll();
         alone.awaitServing(Clients.SERVING_BOUND);
         // ZooKeeper opens its secure port after the plaintext port has started to serve.
@@ -62,8 +63,9 @@ class ClientTlsChangesMatrix {
                 .until(() -> shownOn(port), shown -> true);
         try (Writer writer = new Writer("127.0.0.1:" + port, alice, "/written", REST)) {
             certificates.issue("server-" + flavor, TlsSetup.LOOPBACK);
-            await("another certificate").atMost(BOUND).until(() -> !shownOn(port)
-                    .equals(before));
+            await("another certificate")
+                    .atMost(BOUND)
+                    .until(() -> !shownOn(port).equals(before));
             int count = writer.count();
             await("writes go on").atMost(BOUND).until(() -> writer.count() > count + 20);
             staysOutWhereTheNameIsWrong(flavor, port);
@@ -77,8 +79,9 @@ class ClientTlsChangesMatrix {
     private static void staysOutWhereTheNameIsWrong(Flavor flavor, int port) throws Exception {
         String before = shownOn(port);
         certificates.issue("server-" + flavor, Extension.alternativeNames("dns:elsewhere.example"));
-        await("a certificate for another name").atMost(BOUND).until(() -> !shownOn(port)
-                .equals(before));
+        await("a certificate for another name")
+                .atMost(BOUND)
+                .until(() -> !shownOn(port).equals(before));
         ZooKeeper client = new ZooKeeper("127.0.0.1:" + port, Clients.SESSION_TIMEOUT_MILLIS, event -> {}, alice);
         try {
             await("several attempts")

@@ -33,8 +33,9 @@ class DataDirectoryTest {
                 ? List.of(Flavor.APACHE, Servers.underTest(), Flavor.APACHE)
                 : List.of(Servers.underTest(), Flavor.APACHE, Servers.underTest());
         EnsembleProcess ensemble = SERVERS.create(
-                first + "-" + snapCount + compression, List.of(turns.get(0)), options -> options.withSetting(
-                                "snapCount", String.valueOf(snapCount))
+                first + "-" + snapCount + compression,
+                List.of(turns.get(0)),
+                options -> options.withSetting("snapCount", String.valueOf(snapCount))
                         .withSetting("snapshot.compression.method", compression)
                         .withSetting("autopurge.purgeInterval", compression.isEmpty() ? "0" : "1"));
         SharedDirectory.takeTurns(ensemble, turns, List.of(Handover.STOPPED, Handover.KILLED));

@@ -47,8 +47,9 @@ class FloodsAgainstApacheTest {
 
     @Test
     void connectionsBeyondTheTokens_areClosed() throws IOException {
-        for (ServerProcess server :
-                both("tokens", options -> options.withSetting("connection_throttle_tokens", String.valueOf(TOKENS))
+        for (ServerProcess server : both(
+                "tokens",
+                options -> options.withSetting("connection_throttle_tokens", String.valueOf(TOKENS))
                         .withSetting("connection_throttle_fill_time", "600000"))) {
             List<Socket> clients = new ArrayList<>();
             int served = 0;
@@ -90,8 +91,10 @@ class FloodsAgainstApacheTest {
 
     @Test
     void aLargeRequestTooMany_closesItsConnection() throws Exception {
-        for (ServerProcess server : both("large", options -> options.withSetting("largeRequestThreshold", "1000")
-                .withSetting("largeRequestMaxBytes", String.valueOf(LARGE_BYTES)))) {
+        for (ServerProcess server : both(
+                "large",
+                options -> options.withSetting("largeRequestThreshold", "1000")
+                        .withSetting("largeRequestMaxBytes", String.valueOf(LARGE_BYTES)))) {
             ZooKeeper client = Clients.connect(EnsembleProcess.connectString(List.of(server)));
             client.create("/large", new byte[LARGE_BYTES / 2], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             String outcome = "none";

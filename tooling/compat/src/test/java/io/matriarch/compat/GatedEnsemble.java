@@ -114,8 +114,10 @@ final class GatedEnsemble implements AutoCloseable {
 
     /** Waits until the log of a running server contains {@code text}. */
     void awaitLogged(String text) {
-        await(text).atMost(BOUND).until(() -> ensemble.running().stream()
-                .anyMatch(server -> server.logTail().contains(text)));
+        await(text)
+                .atMost(BOUND)
+                .until(() -> ensemble.running().stream()
+                        .anyMatch(server -> server.logTail().contains(text)));
     }
 
     void killAll() {

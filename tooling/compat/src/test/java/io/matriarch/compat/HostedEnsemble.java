@@ -83,9 +83,10 @@ final class HostedEnsemble implements AutoCloseable {
         await("server " + sid + " serves")
                 .atMost(bound)
                 .until(() -> ensemble.server(sid).status().isPresent()
-                        && ensemble.running().stream().anyMatch(server -> server.status()
-                                .filter(ServerStatus::isLeader)
-                                .isPresent()));
+                        && ensemble.running().stream()
+                                .anyMatch(server -> server.status()
+                                        .filter(ServerStatus::isLeader)
+                                        .isPresent()));
     }
 
     @Override

@@ -175,8 +175,9 @@ final class KillsInTurn {
 
     private void noteModes() {
         for (ServerProcess server : ensemble.running()) {
-            server.status().ifPresent(status -> modes.computeIfAbsent(server.flavor(), any -> new LinkedHashSet<>())
-                    .add(status.mode()));
+            server.status()
+                    .ifPresent(status -> modes.computeIfAbsent(server.flavor(), any -> new LinkedHashSet<>())
+                            .add(status.mode()));
         }
     }
 

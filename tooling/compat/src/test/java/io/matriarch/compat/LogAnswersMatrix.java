@@ -40,8 +40,9 @@ class LogAnswersMatrix {
     void theLogAnswersAnOperatorsQuestions(Flavor product) throws Exception {
         flavor = product;
         try (EnsembleProcess servers = SERVERS.create(
-                "log-" + product.name(), List.of(product, product, product), options -> options.withApacheLogLevel(
-                                "INFO")
+                "log-" + product.name(),
+                List.of(product, product, product),
+                options -> options.withApacheLogLevel("INFO")
                         .withSetting("reconfigEnabled", "true")
                         .withSetting("maxClientCnxns", "6")
                         .withSetting("snapCount", "20")

@@ -64,8 +64,10 @@ final class Migration {
             assertThat(watcher.znodeEvents()).isEmpty();
             watching.create("/watched/child", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             watching.setData("/watched", new byte[1], 0);
-            await("both watches").atMost(BOUND).until(() -> watcher.znodeEvents()
-                    .equals(List.of("NodeChildrenChanged /watched", "NodeDataChanged /watched")));
+            await("both watches")
+                    .atMost(BOUND)
+                    .until(() -> watcher.znodeEvents()
+                            .equals(List.of("NodeChildrenChanged /watched", "NodeDataChanged /watched")));
             judge(writers);
         } finally {
             writers.forEach(Writer::close);

@@ -85,9 +85,10 @@ public final class NetworkHosts implements AutoCloseable {
 
     /** Has what each sends take longer, and some of it lost; false where the system cannot. */
     public boolean delay(int millis, int lossPercent) {
-        return ids().stream().allMatch(id -> run("tc -n " + space(id) + " qdisc replace dev eth0 root netem delay "
-                        + millis + "ms " + millis / 4 + "ms loss " + lossPercent + "%")
-                .isEmpty());
+        return ids().stream()
+                .allMatch(id -> run("tc -n " + space(id) + " qdisc replace dev eth0 root netem delay " + millis + "ms "
+                                + millis / 4 + "ms loss " + lossPercent + "%")
+                        .isEmpty());
     }
 
     /** Ends {@link #delay}. */

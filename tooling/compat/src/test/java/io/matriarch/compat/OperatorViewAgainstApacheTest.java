@@ -68,18 +68,19 @@ class OperatorViewAgainstApacheTest {
 
     /** Of one server in each role. */
     private Map<String, Map<String, String>> views(String name, Flavor flavor, int count) throws Exception {
-        EnsembleProcess ensemble = SERVERS.create(name, Collections.nCopies(count, flavor), options -> (count == 1
-                        ? options
-                        : options.withObservers(Set.of(count)))
-                .withApacheLibrary(LIBRARY)
-                .withSetting("admin.enableServer", "true")
-                .withSetting("admin.serverAddress", "127.0.0.1")
-                .withSetting("admin.serverPort", "0")
-                .withSetting(
-                        "metricsProvider.className",
-                        "org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider")
-                .withSetting("metricsProvider.httpHost", "127.0.0.1")
-                .withSetting("metricsProvider.httpPort", "0"));
+        EnsembleProcess ensemble = SERVERS.create(
+                name,
+                Collections.nCopies(count, flavor),
+                options -> (count == 1 ? options : options.withObservers(Set.of(count)))
+                        .withApacheLibrary(LIBRARY)
+                        .withSetting("admin.enableServer", "true")
+                        .withSetting("admin.serverAddress", "127.0.0.1")
+                        .withSetting("admin.serverPort", "0")
+                        .withSetting(
+                                "metricsProvider.className",
+                                "org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider")
+                        .withSetting("metricsProvider.httpHost", "127.0.0.1")
+                        .withSetting("metricsProvider.httpPort", "0"));
         ensemble.startAll();
         ensemble.awaitServing(BOUND);
         Map<String, Map<String, String>> views = new TreeMap<>();

@@ -156,8 +156,9 @@ class PlannedChangesMatrix {
         awaitLeader(target);
         awaitWrites(writers, 50);
         tell("mixed", writers);
-        await("Apache's server follows").atMost(Duration.ofSeconds(30)).until(() -> apache.status()
-                .isPresent());
+        await("Apache's server follows")
+                .atMost(Duration.ofSeconds(30))
+                .until(() -> apache.status().isPresent());
         assertThat(Files.readString(apache.log())).doesNotContain("nknown packet");
         writers.forEach(Writer::close);
     }

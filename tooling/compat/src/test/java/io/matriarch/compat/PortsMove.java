@@ -39,8 +39,11 @@ final class PortsMove {
 
     /** Three voters, of which the third leads. */
     PortsMove(Servers servers, String name, List<Flavor> flavors) throws IOException {
-        ensemble = servers.create(name, flavors, options -> options.withSetting("reconfigEnabled", "true")
-                .withSetting("DigestAuthenticationProvider.superDigest", SuperUser.DIGEST));
+        ensemble = servers.create(
+                name,
+                flavors,
+                options -> options.withSetting("reconfigEnabled", "true")
+                        .withSetting("DigestAuthenticationProvider.superDigest", SuperUser.DIGEST));
         ConfigLines config = new ConfigLines(ensemble.server(1));
         for (ServerProcess server : ensemble.servers()) {
             now.add(new Ports(

@@ -47,11 +47,13 @@ class RandomHistoryMigrationTest {
     @MethodSource("seeds")
     void coldAndRollingMigrationKeepEveryZnode(long seed) throws Exception {
         requests = new RandomRequests(seed);
-        ensemble = SERVERS.create("seed-" + seed, Collections.nCopies(3, Flavor.APACHE), options -> options.withSetting(
-                        "extendedTypesEnabled", "true")
-                .withSetting("snapCount", "" + REQUESTS)
-                .withJvmFlag("-Dznode.container.checkIntervalMs=3600000")
-                .withJvmFlag(Flavor.APACHE, "-Dfile.encoding=" + (seed % 2 == 0 ? "US-ASCII" : "UTF-8")));
+        ensemble = SERVERS.create(
+                "seed-" + seed,
+                Collections.nCopies(3, Flavor.APACHE),
+                options -> options.withSetting("extendedTypesEnabled", "true")
+                        .withSetting("snapCount", "" + REQUESTS)
+                        .withJvmFlag("-Dznode.container.checkIntervalMs=3600000")
+                        .withJvmFlag(Flavor.APACHE, "-Dfile.encoding=" + (seed % 2 == 0 ? "US-ASCII" : "UTF-8")));
         try {
             ensemble.startAll();
             ensemble.awaitServing(BOUND);

@@ -75,8 +75,11 @@ class ReconfigTest {
 
     /** Servers 1 to 3 know of three; 4 knows of four and does not run. Server 3 leads: at first only 2 is beside it. */
     private void layOut(String name, List<Flavor> flavors) throws IOException {
-        ensemble = SERVERS.create(name, flavors, options -> options.withSetting("reconfigEnabled", "true")
-                .withSetting("DigestAuthenticationProvider.superDigest", SuperUser.DIGEST));
+        ensemble = SERVERS.create(
+                name,
+                flavors,
+                options -> options.withSetting("reconfigEnabled", "true")
+                        .withSetting("DigestAuthenticationProvider.superDigest", SuperUser.DIGEST));
         List<String> lines = Files.readAllLines(file(4, "zoo.cfg"));
         serverLines = lines.stream().filter(line -> line.startsWith("server.")).toList();
         for (int sid = 1; sid <= 3; sid++) {
@@ -127,9 +130,11 @@ class ReconfigTest {
     private void takeOutTheLeader() throws Exception {
         String without = reconfigure(null, "3");
         assertThat(without).doesNotContain("server.3=");
-        await("another leader").atMost(Clients.SERVING_BOUND).until(() -> Stream.of(1, 2, 4)
-                .map(ensemble::server)
-                .anyMatch(server -> isIn(server, ServerStatus::isLeader)));
+        await("another leader")
+                .atMost(Clients.SERVING_BOUND)
+                .until(() -> Stream.of(1, 2, 4)
+                        .map(ensemble::server)
+                        .anyMatch(server -> isIn(server, ServerStatus::isLeader)));
         write("without-leader");
         await("the old leader follows without a vote")
                 .atMost(Clients.SERVING_BOUND)

@@ -57,13 +57,14 @@ class ReconnectTest {
             assertThat(author.exists("/mine", false)).as("the session lives on").isNotNull();
             home.start();
 
-            await().atMost(Clients.SERVING_BOUND).untilAsserted(() -> assertThat(watcher.znodeEvents())
-                    .containsExactlyInAnyOrder(
-                            "NodeDataChanged /changed",
-                            "NodeDeleted /deleted",
-                            "NodeDataChanged /replaced",
-                            "NodeChildrenChanged /parent",
-                            "NodeCreated /created"));
+            await().atMost(Clients.SERVING_BOUND)
+                    .untilAsserted(() -> assertThat(watcher.znodeEvents())
+                            .containsExactlyInAnyOrder(
+                                    "NodeDataChanged /changed",
+                                    "NodeDeleted /deleted",
+                                    "NodeDataChanged /replaced",
+                                    "NodeChildrenChanged /parent",
+                                    "NodeCreated /created"));
             assertThat(away.getSessionId()).isEqualTo(sessionId);
             assertThat(watcher.states()).doesNotContain(Watcher.Event.KeeperState.Expired);
             watcher.drain(away);
@@ -73,8 +74,10 @@ class ReconnectTest {
             create(author, "/quiet/child");
             create(author, "/never");
             author.setData("/changed", bytes("2"), -1);
-            await().atMost(Clients.SERVING_BOUND).untilAsserted(() -> assertThat(watcher.znodeEvents())
-                    .containsExactly("NodeDataChanged /quiet", "NodeChildrenChanged /quiet", "NodeCreated /never"));
+            await().atMost(Clients.SERVING_BOUND)
+                    .untilAsserted(() -> assertThat(watcher.znodeEvents())
+                            .containsExactly(
+                                    "NodeDataChanged /quiet", "NodeChildrenChanged /quiet", "NodeCreated /never"));
         } finally {
             Clients.close(away);
             Clients.close(author);

@@ -21,13 +21,16 @@ final class Release34 {
 
     /** Lays it out; all hold elections by {@code algorithm}. */
     static EnsembleProcess create(Servers servers, String name, String algorithm, List<Flavor> flavors) {
-        return servers.create(name + "-" + algorithm, flavors, options -> options.withSetting("electionAlg", algorithm)
-                .withSetting("tickTime", "1000")
-                // Else what 3.4 does not know would be refused for another reason.
-                .withSetting("extendedTypesEnabled", "true")
-                // Compat: a server of 3.4 may never have taken a snapshot.
-                .withSetting("snapshot.trust.empty", "true")
-                .withApacheLibrary(Path.of("target", "apache", "3.4.14")));
+        return servers.create(
+                name + "-" + algorithm,
+                flavors,
+                options -> options.withSetting("electionAlg", algorithm)
+                        .withSetting("tickTime", "1000")
+                        // Else what 3.4 does not know would be refused for another reason.
+                        .withSetting("extendedTypesEnabled", "true")
+                        // Compat: a server of 3.4 may never have taken a snapshot.
+                        .withSetting("snapshot.trust.empty", "true")
+                        .withApacheLibrary(Path.of("target", "apache", "3.4.14")));
     }
 
     /** The same, and starts it. */

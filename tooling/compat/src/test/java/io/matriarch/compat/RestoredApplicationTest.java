@@ -176,8 +176,9 @@ class RestoredApplicationTest {
         isDraining.set(true);
         open(distributedQueue(curator, true)).put("after the restore");
         added.add("after the restore");
-        await().atMost(BOUND).untilAsserted(() -> assertThat(added.stream().filter(item -> !delivered.contains(item)))
-                .isEmpty());
+        await().atMost(BOUND)
+                .untilAsserted(() -> assertThat(added.stream().filter(item -> !delivered.contains(item)))
+                        .isEmpty());
     }
 
     private static byte[] bytes(String text) {

@@ -90,7 +90,9 @@ class SecuredCommandsMatrix {
         Path users = file("server.jaas", "Server { " + MODULE + "user_ann=\"secret\"; };");
         int port = FreePorts.next();
         server = SERVERS.create(
-                "secured-" + isApache, List.of(isApache ? Flavor.APACHE : Servers.underTest()), options -> certificates
+                "secured-" + isApache,
+                List.of(isApache ? Flavor.APACHE : Servers.underTest()),
+                options -> certificates
                         .serving(options, port, key)
                         .withSetting("authProvider.sasl", "org.apache.zookeeper.server.auth.SASLAuthenticationProvider")
                         .withJvmFlag("-Djava.security.auth.login.config=" + users)

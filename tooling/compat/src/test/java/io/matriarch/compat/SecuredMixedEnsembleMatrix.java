@@ -151,8 +151,9 @@ class SecuredMixedEnsembleMatrix {
         ensemble.startAll();
         for (int sid = 1; sid <= 2; sid++) {
             ServerProcess server = ensemble.server(sid);
-            await("server " + sid + " serves").atMost(BOUND).until(() -> server.status()
-                    .isPresent());
+            await("server " + sid + " serves")
+                    .atMost(BOUND)
+                    .until(() -> server.status().isPresent());
         }
         ServerProcess stranger = ensemble.server(3);
         await("the stranger is alone")

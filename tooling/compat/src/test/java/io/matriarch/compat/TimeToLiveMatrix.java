@@ -114,9 +114,10 @@ class TimeToLiveMatrix {
     @CsvSource({"APACHE, 6", "MATRIARCH, 6", "APACHE, 100000", "MATRIARCH, 100000"})
     void whatOneCreatesTheOtherKeepsAndRemoves(Flavor first, int snapCount) throws Exception {
         Flavor second = first == Flavor.APACHE ? Servers.underTest() : Flavor.APACHE;
-        EnsembleProcess ensemble =
-                SERVERS.create("turns-" + first + snapCount, List.of(first), options -> granting(options)
-                        .withSetting("snapCount", String.valueOf(snapCount)));
+        EnsembleProcess ensemble = SERVERS.create(
+                "turns-" + first + snapCount,
+                List.of(first),
+                options -> granting(options).withSetting("snapCount", String.valueOf(snapCount)));
         ServerProcess server = ensemble.server(1);
         List<Flavor> turns = List.of(first, second, first);
         List<String> before = List.of();

@@ -172,7 +172,9 @@ class UpgradeMatrix {
     /** Takes frequent snapshots, and deletes no container while trees are compared. */
     private EnsembleProcess create(String name, int size, Path launcher) {
         return SERVERS.create(
-                name, Collections.nCopies(size, Flavor.MATRIARCH), options -> options.withLauncher(install(launcher))
+                name,
+                Collections.nCopies(size, Flavor.MATRIARCH),
+                options -> options.withLauncher(install(launcher))
                         .withSetting("extendedTypesEnabled", "true")
                         .withSetting("snapCount", "200")
                         .withJvmFlag("-Dznode.container.checkIntervalMs=3600000"));

@@ -213,8 +213,9 @@ class VersionMatrix {
                 .map(member -> member.equals(MATRIARCH) ? Servers.underTest() : Flavor.APACHE)
                 .toList();
         EnsembleProcess ensemble = SERVERS.create(
-                label + "-" + setting.replaceAll("[^a-z0-9]+", "-"), flavors, options -> withLibraries(options, members)
-                        .withObservers(observers));
+                label + "-" + setting.replaceAll("[^a-z0-9]+", "-"),
+                flavors,
+                options -> withLibraries(options, members).withObservers(observers));
         try {
             KillsInTurn kills = new KillsInTurn(ensemble, observers);
             Verdict verdict = kills.run();

@@ -132,8 +132,9 @@ public final class Writer implements AutoCloseable {
                 client.getSessionPasswd());
         Clients.awaitConnected(same);
         same.close();
-        await("the end of " + path + "'s session").atMost(Clients.SERVING_BOUND).until(() -> watcher.states()
-                .contains(Watcher.Event.KeeperState.Expired));
+        await("the end of " + path + "'s session")
+                .atMost(Clients.SERVING_BOUND)
+                .until(() -> watcher.states().contains(Watcher.Event.KeeperState.Expired));
     }
 
     /** What its connection went through. */

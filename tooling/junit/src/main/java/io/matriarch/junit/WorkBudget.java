@@ -39,7 +39,7 @@ public final class WorkBudget implements BeforeEachCallback, AfterEachCallback {
         long totalBytes = context.getParent()
                 .orElseThrow()
                 .getStore(NAMESPACE)
-                .getOrComputeIfAbsent(context.getRequiredTestMethod(), method -> new AtomicLong(), AtomicLong.class)
+                .computeIfAbsent(context.getRequiredTestMethod(), method -> new AtomicLong(), AtomicLong.class)
                 .addAndGet(bytes);
         long budgetBytes = budgetMegabytes(context).orElseThrow() << 20;
         if (totalBytes > budgetBytes && totalBytes - bytes <= budgetBytes) {

@@ -66,9 +66,10 @@ class ApiChangesTest {
     }
 
     private static DynamicTest removes(String entry, String before, String after) {
-        return dynamicTest(before + " -> " + after, () -> assertThat(
-                        compile(ORIGINAL.replace(before, after)).missing(listed))
-                .anyMatch(missing -> missing.contains(entry)));
+        return dynamicTest(
+                before + " -> " + after,
+                () -> assertThat(compile(ORIGINAL.replace(before, after)).missing(listed))
+                        .anyMatch(missing -> missing.contains(entry)));
     }
 
     private static PublicApi compile(String source) throws Exception {

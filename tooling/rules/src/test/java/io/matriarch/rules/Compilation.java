@@ -56,7 +56,7 @@ record Compilation(Path directory, List<Finding> findings) {
                         .collect(joining())
                 + libraries;
         List<String> options = new ArrayList<>(checks);
-        options.addAll(List.of("--release", "17", "-parameters", "-proc:none", "-d", directory.toString()));
+        options.addAll(List.of("--release", "25", "-parameters", "-proc:none", "-d", directory.toString()));
         options.addAll(List.of("-classpath", classPath, "-processorpath", libraries));
 
         List<Finding> findings = new ArrayList<>();

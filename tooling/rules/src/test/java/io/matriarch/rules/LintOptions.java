@@ -10,7 +10,10 @@ import java.util.List;
  */
 final class LintOptions {
     private static final String ERROR_PRONE = "-Xplugin:ErrorProne -XepAllErrorsAsWarnings"
-            + " -Xep:StringSplitter:OFF -Xep:EnumOrdinal:OFF -Xep:NotJavadoc:OFF -Xep:StringConcatToTextBlock:OFF";
+            + " -Xep:StringSplitter:OFF -Xep:EnumOrdinal:OFF -Xep:NotJavadoc:OFF -Xep:StringConcatToTextBlock:OFF"
+            // A switch on types generates a class when it first runs, which would delay a server's start and its first
+            // failover.
+            + " -Xep:IfChainToSwitch:OFF -Xep:RefactorSwitch:OFF";
 
     private static final String NULLAWAY = "-Xep:NullAway:WARN -XepOpt:NullAway:AnnotatedPackages=io.matriarch"
             + " -XepOpt:NullAway:AcknowledgeRestrictiveAnnotations=true"

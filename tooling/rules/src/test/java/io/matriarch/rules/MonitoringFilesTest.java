@@ -85,8 +85,9 @@ class MonitoringFilesTest {
         }
 
         assertThat(stats).isNotEmpty();
-        assertThat(stats.stream().filter(panel -> !isInstant(panel)).map(panel -> panel.path("title")
-                        .asText()))
+        assertThat(stats.stream()
+                        .filter(panel -> !isInstant(panel))
+                        .map(panel -> panel.path("title").asText()))
                 .as("stat panels with a range query")
                 .isEmpty();
     }

@@ -110,8 +110,9 @@ class ReferencesTest {
                 .map(match -> match.group(1))
                 .filter(name -> !List.of(foreign).contains(name))
                 .toList();
-        assertThat(names).isNotEmpty().allMatch(name -> classes.stream()
-                .anyMatch(type -> type.contains("." + name + ".")));
+        assertThat(names)
+                .isNotEmpty()
+                .allMatch(name -> classes.stream().anyMatch(type -> type.contains("." + name + ".")));
     }
 
     @Test

@@ -115,11 +115,13 @@ public final class BlockingRequests {
 
     /** Null if the znode does not exist. */
     public @Nullable Stat exists(String path) throws KeeperException, InterruptedException {
-        return this.<Optional<Stat>>ifPresent(path, (client, reply) -> Requests.on(client)
-                        .exists(
-                                path,
-                                (code, p, context, stat) ->
-                                        reply.accept(ResultCodes.codeOf(code), Optional.ofNullable(stat))))
+        return this.<Optional<Stat>>ifPresent(
+                        path,
+                        (client, reply) -> Requests.on(client)
+                                .exists(
+                                        path,
+                                        (code, p, context, stat) ->
+                                                reply.accept(ResultCodes.codeOf(code), Optional.ofNullable(stat))))
                 .flatMap(stat -> stat)
                 .orElse(null);
     }
@@ -132,11 +134,14 @@ public final class BlockingRequests {
     }
 
     public Optional<Znode> read(String path) throws KeeperException, InterruptedException {
-        return ifPresent(path, (client, reply) -> Requests.on(client)
-                .getData(
-                        path,
-                        (code, p, context, content, stat) -> reply.accept(
-                                ResultCodes.codeOf(code), new Znode(content == null ? new byte[0] : content, stat))));
+        return ifPresent(
+                path,
+                (client, reply) -> Requests.on(client)
+                        .getData(
+                                path,
+                                (code, p, context, content, stat) -> reply.accept(
+                                        ResultCodes.codeOf(code),
+                                        new Znode(content == null ? new byte[0] : content, stat))));
     }
 
     /**

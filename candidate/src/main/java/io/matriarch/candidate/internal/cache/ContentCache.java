@@ -69,11 +69,14 @@ public final class ContentCache implements AutoCloseable, SessionListener {
     /** Compares only the stat, because the content may be large. */
     private void recheck() {
         ZooKeeper client = session.keeper().client();
-        watches.stat(client, path, (code, stat) -> session.keeper().runFor(client, () -> {
-            if ((code != Code.OK && code != Code.NONODE) || zxidOf(stat) != readZxid) {
-                read();
-            }
-        }));
+        watches.stat(
+                client,
+                path,
+                (code, stat) -> session.keeper().runFor(client, () -> {
+                    if ((code != Code.OK && code != Code.NONODE) || zxidOf(stat) != readZxid) {
+                        read();
+                    }
+                }));
     }
 
     private static long zxidOf(@Nullable Stat stat) {
@@ -86,12 +89,15 @@ public final class ContentCache implements AutoCloseable, SessionListener {
         }
         int requestGeneration = ++generation;
         ZooKeeper client = session.keeper().client();
-        watches.getData(client, path, (code, bytes, stat) -> session.keeper().runFor(client, () -> {
-            if (requestGeneration == generation) {
-                readZxid = zxidOf(stat);
-                answered(client, requestGeneration, code, bytes == null ? new byte[0] : bytes);
-            }
-        }));
+        watches.getData(
+                client,
+                path,
+                (code, bytes, stat) -> session.keeper().runFor(client, () -> {
+                    if (requestGeneration == generation) {
+                        readZxid = zxidOf(stat);
+                        answered(client, requestGeneration, code, bytes == null ? new byte[0] : bytes);
+                    }
+                }));
     }
 
     private void answered(ZooKeeper client, int requestGeneration, Code code, byte[] bytes) {
@@ -103,16 +109,19 @@ public final class ContentCache implements AutoCloseable, SessionListener {
     }
 
     private void awaitCreation(ZooKeeper client, int requestGeneration) {
-        watches.exists(client, path, code -> session.keeper().runFor(client, () -> {
-            if (requestGeneration != generation) {
-                return;
-            }
-            switch (code) {
-                case OK -> read();
-                case NONODE -> report(Optional.empty());
-                default -> retryLater(code);
-            }
-        }));
+        watches.exists(
+                client,
+                path,
+                code -> session.keeper().runFor(client, () -> {
+                    if (requestGeneration != generation) {
+                        return;
+                    }
+                    switch (code) {
+                        case OK -> read();
+                        case NONODE -> report(Optional.empty());
+                        default -> retryLater(code);
+                    }
+                }));
     }
 
     /** A failed read says nothing about the content, so the last reported value stands until a retry succeeds. */

@@ -159,8 +159,14 @@ public final class MemberCache implements AutoCloseable, SessionListener {
         }
         int requestGeneration = ++generation;
         ZooKeeper client = session.keeper().client();
-        session.services().childLists().list(client, path, watches, (code, children) -> session.keeper()
-                .runFor(client, () -> listed(client, requestGeneration, code, children)));
+        session.services()
+                .childLists()
+                .list(
+                        client,
+                        path,
+                        watches,
+                        (code, children) -> session.keeper()
+                                .runFor(client, () -> listed(client, requestGeneration, code, children)));
     }
 
     private void listed(ZooKeeper client, int requestGeneration, Code code, List<String> children) {
@@ -176,16 +182,19 @@ public final class MemberCache implements AutoCloseable, SessionListener {
 
     /** Waits for the group's path to be created. It does not exist before the first member joins, or after it was empty for a while. */
     private void awaitFirst(ZooKeeper client, int requestGeneration) {
-        watches.exists(client, path, code -> session.keeper().runFor(client, () -> {
-            if (requestGeneration != generation || isClosed) {
-                return;
-            }
-            switch (code) {
-                case OK -> list();
-                case NONODE -> lookForRoot(client, requestGeneration);
-                default -> failed(code, "looking for " + path);
-            }
-        }));
+        watches.exists(
+                client,
+                path,
+                code -> session.keeper().runFor(client, () -> {
+                    if (requestGeneration != generation || isClosed) {
+                        return;
+                    }
+                    switch (code) {
+                        case OK -> list();
+                        case NONODE -> lookForRoot(client, requestGeneration);
+                        default -> failed(code, "looking for " + path);
+                    }
+                }));
     }
 
     private void lookForRoot(ZooKeeper client, int requestGeneration) {
@@ -248,8 +257,10 @@ public final class MemberCache implements AutoCloseable, SessionListener {
         ZooKeeper client = session.keeper().present();
         int requestGeneration = readGeneration;
         if (client != null && !isClosed) {
-            watches.getData(client, path + "/" + name, (code, content, stat) -> session.keeper()
-                    .runFor(client, () -> {
+            watches.getData(
+                    client,
+                    path + "/" + name,
+                    (code, content, stat) -> session.keeper().runFor(client, () -> {
                         if (requestGeneration == readGeneration) {
                             answered(name, code, content, stat);
                         }

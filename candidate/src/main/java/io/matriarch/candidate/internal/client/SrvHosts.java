@@ -40,7 +40,7 @@ final class SrvHosts {
         try {
             opened.complete(opener.open(event -> {
                 watcher.process(event);
-                CompletableFuture<Void> unused = opened.thenAccept(client -> {
+                CompletableFuture<Void> _ = opened.thenAccept(client -> {
                     if (!client.getState().isAlive()) {
                         close();
                     }

@@ -24,7 +24,7 @@ public final class KeepAlive {
                 thread.start();
             }
         }
-        CompletableFuture<?> unused = closed.whenComplete((result, failure) -> release());
+        CompletableFuture<?> _ = closed.whenComplete((result, failure) -> release());
     }
 
     private static void release() {

@@ -31,7 +31,7 @@ public final class ShutdownHook {
                 unlessShuttingDown(() -> Runtime.getRuntime().addShutdownHook(thread));
             }
         }
-        CompletableFuture<Void> unused = closed.thenRun(() -> remove(close));
+        CompletableFuture<Void> _ = closed.thenRun(() -> remove(close));
     }
 
     private static void remove(Runnable close) {

@@ -50,8 +50,13 @@ final class ContentPublisher implements SessionListener {
         }
         isInFlight = true;
         ZooKeeper client = session.keeper().client();
-        Requests.on(client).setData(znode, sent, -1, (code, p, context, stat) -> session.keeper()
-                .runFor(client, () -> answered(ResultCodes.codeOf(code), sent)));
+        Requests.on(client)
+                .setData(
+                        znode,
+                        sent,
+                        -1,
+                        (code, p, context, stat) ->
+                                session.keeper().runFor(client, () -> answered(ResultCodes.codeOf(code), sent)));
     }
 
     private void answered(Code code, byte[] sent) {

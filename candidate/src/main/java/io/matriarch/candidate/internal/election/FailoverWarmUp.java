@@ -37,18 +37,21 @@ final class FailoverWarmUp {
     /** Schedules the warm-up on a user thread, unless this JVM has already done so. */
     static void schedule(Session session) {
         if (IS_SCHEDULED.compareAndSet(false, true)) {
-            session.later(DELAY_NANOS, () -> session.userThreads().execute(() -> {
-                try {
-                    loadClient();
-                } catch (LinkageError e) {
-                    // A different release of the client. Its classes are loaded on first use.
-                }
-                new FailoverWarmUp().play();
-                ZooKeeper client = session.keeper().present();
-                if (client != null) {
-                    WatchScope.onSessionThread(session, path -> {}, () -> {}).warmUp(client);
-                }
-            }));
+            session.later(
+                    DELAY_NANOS,
+                    () -> session.userThreads().execute(() -> {
+                        try {
+                            loadClient();
+                        } catch (LinkageError e) {
+                            // A different release of the client. Its classes are loaded on first use.
+                        }
+                        new FailoverWarmUp().play();
+                        ZooKeeper client = session.keeper().present();
+                        if (client != null) {
+                            WatchScope.onSessionThread(session, path -> {}, () -> {})
+                                    .warmUp(client);
+                        }
+                    }));
         }
     }
 

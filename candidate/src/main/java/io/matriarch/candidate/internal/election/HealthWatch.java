@@ -38,7 +38,7 @@ final class HealthWatch {
     /** Call before the candidacy starts, which then waits for the first check. */
     void start() {
         session.execute(() -> candidate.healthChanged(false));
-        CompletableFuture<Void> unused = candidate.whenClosed().thenRun(this::close);
+        CompletableFuture<Void> _ = candidate.whenClosed().thenRun(this::close);
         session.execute(this::runCheck);
     }
 

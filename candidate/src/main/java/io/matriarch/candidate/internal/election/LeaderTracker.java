@@ -91,13 +91,18 @@ public final class LeaderTracker implements AutoCloseable {
             synced.set(Code.SYSTEMERROR.intValue());
             Requests.on(client).sync(path, (code, p, context) -> synced.set(code));
         }
-        session.services().childLists().listCandidates(client, path, null, (code, names) -> session.keeper()
-                .runFor(client, () -> {
-                    if (requestGeneration == generation) {
-                        isSyncNeeded = synced.get() != Code.OK.intValue();
-                        listed(client, isSyncNeeded ? ResultCodes.codeOf(synced.get()) : code, names);
-                    }
-                }));
+        session.services()
+                .childLists()
+                .listCandidates(
+                        client,
+                        path,
+                        null,
+                        (code, names) -> session.keeper().runFor(client, () -> {
+                            if (requestGeneration == generation) {
+                                isSyncNeeded = synced.get() != Code.OK.intValue();
+                                listed(client, isSyncNeeded ? ResultCodes.codeOf(synced.get()) : code, names);
+                            }
+                        }));
     }
 
     /** Keeps a single watch, so that a change further back in the queue does not wake this follower. */
@@ -137,12 +142,15 @@ public final class LeaderTracker implements AutoCloseable {
 
     private void readFirst(ZooKeeper client, String first) {
         int requestGeneration = ++generation;
-        watchOnly(first).getData(client, first, (code, content, stat) -> session.keeper()
-                .runFor(client, () -> {
-                    if (requestGeneration == generation) {
-                        firstRead(code, first, content, stat);
-                    }
-                }));
+        watchOnly(first)
+                .getData(
+                        client,
+                        first,
+                        (code, content, stat) -> session.keeper().runFor(client, () -> {
+                            if (requestGeneration == generation) {
+                                firstRead(code, first, content, stat);
+                            }
+                        }));
     }
 
     private void firstRead(Code code, String first, byte @Nullable [] content, @Nullable Stat stat) {
@@ -161,33 +169,42 @@ public final class LeaderTracker implements AutoCloseable {
     /** Waits for the first candidate to join. */
     private void watchEmpty(ZooKeeper client) {
         int requestGeneration = ++generation;
-        session.services().childLists().listCandidates(client, path, watchOnly(path), (code, names) -> session.keeper()
-                .runFor(client, () -> {
-                    if (requestGeneration != generation) {
-                        return;
-                    }
-                    if (code == Code.OK && Contenders.of(names).first() == null) {
-                        report(Optional.empty());
-                    } else {
-                        listed(client, code, names);
-                    }
-                }));
+        session.services()
+                .childLists()
+                .listCandidates(
+                        client,
+                        path,
+                        watchOnly(path),
+                        (code, names) -> session.keeper().runFor(client, () -> {
+                            if (requestGeneration != generation) {
+                                return;
+                            }
+                            if (code == Code.OK && Contenders.of(names).first() == null) {
+                                report(Optional.empty());
+                            } else {
+                                listed(client, code, names);
+                            }
+                        }));
     }
 
     private void watchMissing(ZooKeeper client) {
         int requestGeneration = ++generation;
-        watchOnly(path).exists(client, path, code -> session.keeper().runFor(client, () -> {
-            if (requestGeneration != generation) {
-                return;
-            }
-            if (code == Code.NONODE) {
-                lookForRoot(client, requestGeneration);
-            } else if (code == Code.OK) {
-                list(false);
-            } else {
-                retryLater(code, "looking for " + path);
-            }
-        }));
+        watchOnly(path)
+                .exists(
+                        client,
+                        path,
+                        code -> session.keeper().runFor(client, () -> {
+                            if (requestGeneration != generation) {
+                                return;
+                            }
+                            if (code == Code.NONODE) {
+                                lookForRoot(client, requestGeneration);
+                            } else if (code == Code.OK) {
+                                list(false);
+                            } else {
+                                retryLater(code, "looking for " + path);
+                            }
+                        }));
     }
 
     private void lookForRoot(ZooKeeper client, int requestGeneration) {

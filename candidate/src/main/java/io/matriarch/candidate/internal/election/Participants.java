@@ -21,9 +21,10 @@ final class Participants {
         List<Member> members = new ArrayList<>();
         try {
             List<String> names = requests(session)
-                    .<List<String>>ifPresent(path, (client, reply) -> session.services()
-                            .childLists()
-                            .listCandidates(client, path, null, reply))
+                    .<List<String>>ifPresent(
+                            path,
+                            (client, reply) ->
+                                    session.services().childLists().listCandidates(client, path, null, reply))
                     .orElse(List.of());
             for (String name : Contenders.of(names).names()) {
                 String child = path + "/" + name;

@@ -100,7 +100,7 @@ final class StoppingWork {
         });
         ScheduledFuture<?> bound =
                 abandonAfter == null ? null : session.after(Deadline.nanos(abandonAfter), () -> abandon(lease));
-        CompletableFuture<Void> unused = stopped.thenRun(() -> session.execute(() -> stopped(lease, bound)));
+        CompletableFuture<Void> _ = stopped.thenRun(() -> session.execute(() -> stopped(lease, bound)));
     }
 
     /** Runs the action after all events so far have been handled and all work has stopped, or once work has been abandoned. */

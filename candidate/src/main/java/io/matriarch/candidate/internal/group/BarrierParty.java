@@ -181,7 +181,7 @@ public final class BarrierParty implements AutoCloseable {
 
     private final class Entering extends Waiting {
         Entering(Candidate joined) {
-            CompletableFuture<Void> unused = joined.whenRefused().thenAccept(this::refused);
+            CompletableFuture<Void> _ = joined.whenRefused().thenAccept(this::refused);
         }
 
         @Override
@@ -209,18 +209,26 @@ public final class BarrierParty implements AutoCloseable {
     }
 
     private void mark(Entering party, Runnable then) {
-        change(party, "creating", then, (client, reply) -> Requests.on(client)
-                .create(
-                        path + "/" + MARK,
-                        new byte[0],
-                        session.acl(),
-                        CreateMode.EPHEMERAL,
-                        (code, p, context, name) -> reply.accept(ResultCodes.codeOf(code))));
+        change(
+                party,
+                "creating",
+                then,
+                (client, reply) -> Requests.on(client)
+                        .create(
+                                path + "/" + MARK,
+                                new byte[0],
+                                session.acl(),
+                                CreateMode.EPHEMERAL,
+                                (code, p, context, name) -> reply.accept(ResultCodes.codeOf(code))));
     }
 
     private void erase(Waiting party) {
-        change(party, "deleting", () -> {}, (client, reply) -> Requests.on(client)
-                .delete(path + "/" + MARK, -1, (code, p, context) -> reply.accept(ResultCodes.codeOf(code))));
+        change(
+                party,
+                "deleting",
+                () -> {},
+                (client, reply) -> Requests.on(client)
+                        .delete(path + "/" + MARK, -1, (code, p, context) -> reply.accept(ResultCodes.codeOf(code))));
     }
 
     /** Creates or deletes the marker, on the session's thread. Retries until the outcome is known. Runs {@code then} on success. */

@@ -91,7 +91,7 @@ public final class JobInstance implements AutoCloseable {
             }
         };
         session.follow(closer);
-        CompletableFuture<Void> unused = candidate.whenClosed().thenRun(() -> {
+        CompletableFuture<Void> _ = candidate.whenClosed().thenRun(() -> {
             closed.complete(null);
             session.execute(() -> session.keeper().leave(closer));
         });
@@ -152,7 +152,7 @@ public final class JobInstance implements AutoCloseable {
         isClosing = true;
         CompletableFuture<Void> idle = runner.stop();
         if (runner.isInsideRun()) {
-            CompletableFuture<Void> unused = idle.thenRunAsync(this::leave, session.userThreads());
+            CompletableFuture<Void> _ = idle.thenRunAsync(this::leave, session.userThreads());
             return;
         }
         awaitRun(idle, timeoutNanos);
@@ -160,7 +160,7 @@ public final class JobInstance implements AutoCloseable {
     }
 
     private void leave() {
-        CompletableFuture<Void> unused = candidate.closeAsync(); // first, so that no run starts after the abort
+        CompletableFuture<Void> _ = candidate.closeAsync(); // first, so that no run starts after the abort
         CompletableFuture<Void> stopped = runner.abort();
         candidate.close();
         awaitRun(stopped, TimeUnit.MILLISECONDS.toNanos(session.requestedTimeoutMillis()));

@@ -427,7 +427,7 @@ final class JobRunner implements CandidacyBuilder.Task {
                 return recordAndRun(
                         stored, due, isManual || repeatsManual ? instance + JobControl.MANUAL_NOTE : instance);
             } finally {
-                CompletableFuture<Void> unused = settled.thenRun(() -> ended.complete(null));
+                CompletableFuture<Void> _ = settled.thenRun(() -> ended.complete(null));
             }
         }
 

@@ -36,9 +36,11 @@ final class KnownRuns {
 
     /** Remembers the outcome of a run that is known as running. */
     synchronized void ended(String path, JobRun run) {
-        byPath.computeIfPresent(path, (key, runs) -> runs.stream()
-                .map(other -> JobRuns.sameAttemptAs(run).test(other) ? run : other)
-                .toList());
+        byPath.computeIfPresent(
+                path,
+                (key, runs) -> runs.stream()
+                        .map(other -> JobRuns.sameAttemptAs(run).test(other) ? run : other)
+                        .toList());
     }
 
     synchronized void forget(String path) {

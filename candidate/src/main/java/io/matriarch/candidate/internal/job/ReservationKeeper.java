@@ -117,9 +117,10 @@ final class ReservationKeeper {
             lease.cancelExtension();
         }
         String reserved = Reservation.pathOf(path);
-        Optional<BlockingRequests.Znode> znode = calls.read(reserved).filter(found -> Reservation.parse(found.text())
-                .filter(stored -> stored.isFor(run))
-                .isPresent());
+        Optional<BlockingRequests.Znode> znode = calls.read(reserved)
+                .filter(found -> Reservation.parse(found.text())
+                        .filter(stored -> stored.isFor(run))
+                        .isPresent());
         boolean isLeading = lease.isLeading();
         Optional<Op> guard = isLeading ? Optional.of(lease.guard()) : JobHistory.whileRunning(calls, path, run);
         if (znode.isEmpty() || guard.isEmpty()) {

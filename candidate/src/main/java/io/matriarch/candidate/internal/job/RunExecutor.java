@@ -159,8 +159,9 @@ final class RunExecutor {
                         + TimeUnit.NANOSECONDS.toMillis(lease.limitNanos()) + " ms, and is being stopped.");
             }
             if (isDetached || hasTimedOut()) { // else the election watches the stop
-                session.later(lease.graceNanos(), () -> new SerialExecutor(session.userThreads())
-                        .execute(this::reportOverrun));
+                session.later(
+                        lease.graceNanos(),
+                        () -> new SerialExecutor(session.userThreads()).execute(this::reportOverrun));
                 Duration abandonAfter = settings.abandonAfter();
                 if (abandonAfter != null) {
                     session.later(Deadline.nanos(abandonAfter), () -> givenUp.complete(null));
@@ -181,7 +182,7 @@ final class RunExecutor {
             }
             String what = subject() + " " + why.get();
             problem.set(new Problem(Problem.Cause.OVERRUN, what));
-            CompletableFuture<Void> unused = outcome.thenRun(problem::clear);
+            CompletableFuture<Void> _ = outcome.thenRun(problem::clear);
             session.warn(what);
             settings.overrun().accept(lease);
         }

@@ -74,8 +74,7 @@ final class RunLease implements Leadership {
         limitAtNanos = SuspendAwareClock.now() + Deadline.nanos(ChronoUnit.FOREVER.getDuration());
         cancelExtension();
         if (!registered.isEmpty()) {
-            Registration unused =
-                    election.closeOnEnd(() -> closeResources(threads).join());
+            Registration _ = election.closeOnEnd(() -> closeResources(threads).join());
         }
     }
 
@@ -141,7 +140,7 @@ final class RunLease implements Leadership {
 
     @Override
     public synchronized Duration timeToStop() {
-        boolean unused = isCurrent(); // notices an end that voids the extension
+        boolean _ = isCurrent(); // notices an end that voids the extension
         return longest(election.timeToStop(), graceNanos);
     }
 

@@ -20,10 +20,11 @@ public record SilentRun(String job, JobRun run, Instant until) {
 
     /** Returns the run in progress that the text of a reservation names. */
     public static Optional<SilentRun> of(String job, List<JobRun> runs, String text, Instant writtenAt) {
-        return Reservation.parse(text).flatMap(reservation -> runs.stream()
-                .filter(run -> run.outcome() == JobRun.Outcome.RUNNING && reservation.isFor(run))
-                .findAny()
-                .map(run -> new SilentRun(job, run, writtenAt.plusMillis(reservation.millis()))));
+        return Reservation.parse(text)
+                .flatMap(reservation -> runs.stream()
+                        .filter(run -> run.outcome() == JobRun.Outcome.RUNNING && reservation.isFor(run))
+                        .findAny()
+                        .map(run -> new SilentRun(job, run, writtenAt.plusMillis(reservation.millis()))));
     }
 
     /** Describes the state and the way out. */

@@ -32,7 +32,7 @@ public final class LockGrant implements AutoCloseable {
     LockGrant(Candidate candidate, Leadership leadership, Executor userThreads) {
         this(
                 new Holder(candidate.whenSteppedDown(), candidate::close, () -> {
-                    CompletableFuture<Void> unused = candidate.closeAsync();
+                    CompletableFuture<Void> _ = candidate.closeAsync();
                 }),
                 leadership,
                 userThreads);
@@ -47,7 +47,7 @@ public final class LockGrant implements AutoCloseable {
         this.leadership = leadership;
         this.userThreads = userThreads;
         this.holders = holders;
-        CompletableFuture<Void> unused = holder.whenLost().thenRun(() -> {
+        CompletableFuture<Void> _ = holder.whenLost().thenRun(() -> {
             if (!isClosed) {
                 released.complete(null);
             }

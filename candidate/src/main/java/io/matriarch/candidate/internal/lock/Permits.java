@@ -127,7 +127,7 @@ public final class Permits {
                     return false;
                 }
                 if (scope == null) {
-                    CompletableFuture<Void> unused = turn.whenReleased().thenRun(signal::wake);
+                    CompletableFuture<Void> _ = turn.whenReleased().thenRun(signal::wake);
                     scope = signal.scope();
                 }
             }

@@ -74,7 +74,7 @@ public final class QueuedLock {
             throws InterruptedException {
         while (true) {
             Candidate candidate = options.start(session);
-            CompletableFuture<Void> unused = candidate.whenQueued().thenRun(onQueued);
+            CompletableFuture<Void> _ = candidate.whenQueued().thenRun(onQueued);
             Optional<LockGrant> held = enterOnce(candidate, session, limit);
             if (held.isEmpty() || held.get().isHeld()) {
                 return held;

@@ -21,7 +21,7 @@ final class WriteLocks {
     void add(String path, LockGrant lock) {
         Holder holder = new Holder(path, Thread.currentThread());
         held.put(holder, lock);
-        CompletableFuture<Void> unused = lock.whenReleased().thenRun(() -> held.remove(holder, lock));
+        CompletableFuture<Void> _ = lock.whenReleased().thenRun(() -> held.remove(holder, lock));
     }
 
     /** A read lock on the znode of the calling thread's write lock; empty if it holds none. */

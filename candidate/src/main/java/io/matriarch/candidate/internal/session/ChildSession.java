@@ -16,7 +16,7 @@ public final class ChildSession implements SessionListener {
         if (!parent.execute(() -> parent.keeper().follow(link))) {
             link.closed();
         }
-        CompletableFuture<Void> unused =
+        CompletableFuture<Void> _ =
                 closed.thenRun(() -> parent.execute(() -> parent.keeper().leave(link)));
     }
 

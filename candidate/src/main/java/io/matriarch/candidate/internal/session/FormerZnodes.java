@@ -50,7 +50,7 @@ public final class FormerZnodes implements SessionKeeper.Preparation {
 
     private void removeIfConnected(Former znode) {
         if (keeper.isConnected() && pending.contains(znode)) {
-            CompletableFuture<?> unused = attempt(keeper.client(), znode);
+            CompletableFuture<?> _ = attempt(keeper.client(), znode);
         }
     }
 
@@ -62,7 +62,7 @@ public final class FormerZnodes implements SessionKeeper.Preparation {
             return;
         }
         Set<Former> first = Set.copyOf(pending);
-        CompletableFuture<?> unused = allAnswered(first.stream().map(znode -> attempt(client, znode)))
+        CompletableFuture<?> _ = allAnswered(first.stream().map(znode -> attempt(client, znode)))
                 .thenRun(() -> keeper.runFor(client, () -> {
                     done.run();
                     pending.stream().filter(znode -> !first.contains(znode)).forEach(this::removeIfConnected);

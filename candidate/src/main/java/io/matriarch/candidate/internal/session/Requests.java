@@ -230,7 +230,7 @@ public final class Requests {
         } catch (ExecutionException e) {
             throw new IllegalStateException(e);
         } finally {
-            CompletableFuture<Void> unused = admitted.thenAccept(Runnable::run);
+            CompletableFuture<Void> _ = admitted.thenAccept(Runnable::run);
         }
     }
 

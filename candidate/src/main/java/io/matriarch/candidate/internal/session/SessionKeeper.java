@@ -167,7 +167,7 @@ public final class SessionKeeper {
         isClosed = true;
         CompletableFuture<?>[] ready =
                 List.copyOf(listeners).stream().map(SessionListener::closing).toArray(CompletableFuture<?>[]::new);
-        CompletableFuture<Void> unused = CompletableFuture.allOf(ready)
+        CompletableFuture<Void> _ = CompletableFuture.allOf(ready)
                 .thenRun(() -> thread.run(() -> close(() -> {
                     isOver = true;
                     notifyListeners(SessionListener::closed);
@@ -274,7 +274,7 @@ public final class SessionKeeper {
 
     /** As {@link #urgentlyAfter}, without a delay. */
     public void urgently(Runnable task) {
-        ScheduledFuture<?> unused = thread.urgentlyAfter(0, task);
+        ScheduledFuture<?> _ = thread.urgentlyAfter(0, task);
     }
 
     /**

@@ -62,11 +62,16 @@ public final class WatchScope implements AutoCloseable {
     }
 
     public void getData(ZooKeeper client, String path, ReadCallback then) {
-        send(client, Watches.Kind.DATA, path, watch -> Requests.on(client)
-                .getData(
-                        path,
-                        watch,
-                        (code, p, context, content, stat) -> then.accept(answered(watch, code, false), content, stat)));
+        send(
+                client,
+                Watches.Kind.DATA,
+                path,
+                watch -> Requests.on(client)
+                        .getData(
+                                path,
+                                watch,
+                                (code, p, context, content, stat) ->
+                                        then.accept(answered(watch, code, false), content, stat)));
     }
 
     public void exists(ZooKeeper client, String path, Consumer<Code> then) {
@@ -74,15 +79,28 @@ public final class WatchScope implements AutoCloseable {
     }
 
     public void stat(ZooKeeper client, String path, BiConsumer<Code, @Nullable Stat> then) {
-        send(client, Watches.Kind.DATA, path, watch -> Requests.on(client)
-                .exists(path, watch, (code, p, context, stat) -> then.accept(answered(watch, code, true), stat)));
+        send(
+                client,
+                Watches.Kind.DATA,
+                path,
+                watch -> Requests.on(client)
+                        .exists(
+                                path,
+                                watch,
+                                (code, p, context, stat) -> then.accept(answered(watch, code, true), stat)));
     }
 
     /** Only for {@link ChildLists}, which checks the size of the list first. */
     void getChildren(ZooKeeper client, String path, BiConsumer<Code, @Nullable List<String>> then) {
-        send(client, Watches.Kind.CHILDREN, path, watch -> Requests.on(client)
-                .getChildren(
-                        path, watch, (code, p, context, names) -> then.accept(answered(watch, code, false), names)));
+        send(
+                client,
+                Watches.Kind.CHILDREN,
+                path,
+                watch -> Requests.on(client)
+                        .getChildren(
+                                path,
+                                watch,
+                                (code, p, context, names) -> then.accept(answered(watch, code, false), names)));
     }
 
     public void watchTree(ZooKeeper client, String path, Consumer<Code> then) {

@@ -93,7 +93,7 @@ final class PartFailures {
         counts.clear();
         failing.clear();
         if (report != null) {
-            CompletableFuture<Void> unused = report.closeAsync();
+            CompletableFuture<Void> _ = report.closeAsync();
             report = null;
         }
     }

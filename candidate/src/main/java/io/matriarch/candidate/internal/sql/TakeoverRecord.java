@@ -29,6 +29,6 @@ final class TakeoverRecord {
     private TakeoverRecord() {}
 
     static TakeoverRecord of(Leadership leadership) {
-        return ALL.computeIfAbsent(leadership, unused -> new TakeoverRecord());
+        return ALL.computeIfAbsent(leadership, _ -> new TakeoverRecord());
     }
 }

@@ -67,7 +67,7 @@ final class OwnWitness {
         }
         current = witness;
         starts++;
-        var unused = witness.link.whenGone().thenRun(witness::exited);
+        var _ = witness.link.whenGone().thenRun(witness::exited);
         return witness;
     }
 

@@ -126,7 +126,7 @@ public final class SessionCloser {
         for (InetSocketAddress server : servers.isEmpty() ? will.servers() : servers) {
             CountDownLatch tried = new CountDownLatch(1);
             attempts.add(CompletableFuture.runAsync(() -> closing.retryAt(server, tried), threads));
-            var unused = tried.await(will.isSecure() ? TLS_HEAD_START_MILLIS : PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+            var _ = tried.await(will.isSecure() ? TLS_HEAD_START_MILLIS : PAUSE_MILLIS, TimeUnit.MILLISECONDS);
             if (closing.closed.isDone()) {
                 return true;
             }

@@ -147,7 +147,7 @@ public final class WillExecutor {
                 return null;
             });
         });
-        var unused = threads.invokeAll(tasks, timeoutMillis, TimeUnit.MILLISECONDS);
+        var _ = threads.invokeAll(tasks, timeoutMillis, TimeUnit.MILLISECONDS);
         System.exit(0);
     }
 
@@ -159,6 +159,6 @@ public final class WillExecutor {
         SessionCloser closer = new SessionCloser(threads, login, List.of());
         List<Callable<Boolean>> tasks = new ArrayList<>();
         wills.forEach(will -> tasks.add(() -> closer.close(withTls(will, login.isSecure()))));
-        var unused = Executors.newFixedThreadPool(MAX_PARALLEL).invokeAll(tasks);
+        var _ = Executors.newFixedThreadPool(MAX_PARALLEL).invokeAll(tasks);
     }
 }

@@ -170,7 +170,7 @@ public final class WillKeeper implements SessionListener {
         Holder previous = holder;
         if (previous != null && previous.source.equals(source.name())) {
             try {
-                var unused = calls.take(previous.witness, will);
+                var _ = calls.take(previous.witness, will);
                 return;
             } catch (IOException e) {
                 dismissHolder();
@@ -186,7 +186,7 @@ public final class WillKeeper implements SessionListener {
             throw e;
         }
         holder = next;
-        var unused = gone.whenComplete((result, failure) -> work.execute(() -> lost(next)));
+        var _ = gone.whenComplete((result, failure) -> work.execute(() -> lost(next)));
         if (previous != null) {
             calls.close(previous.witness);
         }

@@ -89,7 +89,7 @@ final class WillStatus {
     }
 
     private synchronized boolean hasMore() {
-        var unused = Thread.interrupted(); // The interrupt was meant for the previous call.
+        var _ = Thread.interrupted(); // The interrupt was meant for the previous call.
         currentCall = null;
         pending--;
         return pending > 0;

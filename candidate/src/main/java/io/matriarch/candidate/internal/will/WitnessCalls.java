@@ -157,7 +157,7 @@ final class WitnessCalls {
         private void exit() {
             synchronized (this) {
                 thread = null;
-                var unused = Thread.interrupted(); // The interrupt was meant for the body.
+                var _ = Thread.interrupted(); // The interrupt was meant for the body.
             }
             count(-1);
         }

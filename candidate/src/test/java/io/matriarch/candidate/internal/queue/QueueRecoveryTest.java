@@ -293,7 +293,7 @@ class QueueRecoveryTest extends TwoSessions {
         ExecutorService threads = Executors.newCachedThreadPool();
         CompletionService<Boolean> done = new ExecutorCompletionService<>(threads);
         for (int i = 0; i < count; i++) {
-            Future<?> unused = done.submit(() ->
+            Future<?> _ = done.submit(() ->
                     one.queue("/q").take(Duration.ofMinutes(1)).orElseThrow().done());
         }
         threads.shutdown();

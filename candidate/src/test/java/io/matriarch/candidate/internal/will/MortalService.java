@@ -60,7 +60,7 @@ public final class MortalService {
             }
         }
         ElectionSession session = builder.start();
-        var unused = session.lock(words[1]).acquire();
+        var _ = session.lock(words[1]).acquire();
         will.join();
         return session;
     }

@@ -242,13 +242,11 @@ class OwnWitnessTest {
     void childProcessThatOutlivesTheService_keepsItsLockUntilItExits(String kind) throws Exception {
         startThrough(List.of("env", "PATH=" + searchPath(!kind.endsWith("without prlimit"))));
         String open = "open /lock " + server(false);
-        String run =
-                switch (kind) {
-                    case "new group", "older than the session" -> "run setsid sleep 600";
-                    case "reset limit" -> "run prlimit --locks=unlimited sleep 600";
-                    default ->
-                        "run " + ProcessCommand.JAVA + " -cp " + codeOf(Sleeper.class) + " " + Sleeper.class.getName();
-                };
+        String run = switch (kind) {
+            case "new group", "older than the session" -> "run setsid sleep 600";
+            case "reset limit" -> "run prlimit --locks=unlimited sleep 600";
+            default -> "run " + ProcessCommand.JAVA + " -cp " + codeOf(Sleeper.class) + " " + Sleeper.class.getName();
+        };
         boolean isOlder = kind.startsWith("older");
         execute(isOlder ? run : open);
         ProcessHandle first = newChild();

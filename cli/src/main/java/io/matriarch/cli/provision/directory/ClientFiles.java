@@ -64,14 +64,12 @@ final class ClientFiles {
     }
 
     void writeApp(Path directory, App app) throws IOException {
-        String comment =
-                switch (app.role()) {
-                    case APP -> "The application " + app.name() + ", for elect, sidecar, leader and shell.";
-                    case ADMIN ->
-                        "The administrator " + app.name()
-                                + ". For backup and ensemble verify, use the backup's context.";
-                    case MONITOR -> "The monitor " + app.name() + ", which sees metrics and connections, but no data.";
-                };
+        String comment = switch (app.role()) {
+            case APP -> "The application " + app.name() + ", for elect, sidecar, leader and shell.";
+            case ADMIN ->
+                "The administrator " + app.name() + ". For backup and ensemble verify, use the backup's context.";
+            case MONITOR -> "The monitor " + app.name() + ", which sees metrics and connections, but no data.";
+        };
         writeContext(
                 directory,
                 comment,

@@ -235,13 +235,12 @@ public record Inventory(
 
     /** Moves to the next stage of a rotation. */
     public Inventory rotated() {
-        Rotation next =
-                switch (rotation) {
-                    case NONE -> Rotation.TRUSTED;
-                    case TRUSTED -> Rotation.CLIENTS_ISSUED;
-                    case CLIENTS_ISSUED -> Rotation.SERVERS_ISSUED;
-                    case SERVERS_ISSUED -> Rotation.NONE;
-                };
+        Rotation next = switch (rotation) {
+            case NONE -> Rotation.TRUSTED;
+            case TRUSTED -> Rotation.CLIENTS_ISSUED;
+            case CLIENTS_ISSUED -> Rotation.SERVERS_ISSUED;
+            case SERVERS_ISSUED -> Rotation.NONE;
+        };
         return new Inventory(
                 format,
                 blueprint,

@@ -213,7 +213,7 @@ install_software() {
             home=/usr/share/matriarch
             ;;
         *.tar.gz)
-            command -v "${JAVA_HOME:+$JAVA_HOME/bin/}java" > /dev/null || fail "this host has no Java. Install Java 17 or later."
+            command -v "${JAVA_HOME:+$JAVA_HOME/bin/}java" > /dev/null || fail "this host has no Java. Install Java 25 or later."
             [ ! -e "$home" ] || fail "$home exists, but is not an unpacked tarball. Move it away."
             say "installing Matriarch in $home"
             unpack

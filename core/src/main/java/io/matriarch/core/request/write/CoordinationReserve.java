@@ -58,14 +58,13 @@ final class CoordinationReserve {
     }
 
     private boolean fits(TreeGrowth growth, long takenBytes, long afterBytes) {
-        Claim claim =
-                switch (growth.kind()) {
-                    case DATA -> new Claim(0, 0, 1);
-                    case UPDATE, OVERWRITE -> new Claim(2, 3, 8);
-                    case PARENT -> new Claim(3, 6, 16);
-                    case CONTAINER -> new Claim(4, 7, 2);
-                    case EPHEMERAL -> new Claim(5, 8, 2);
-                };
+        Claim claim = switch (growth.kind()) {
+            case DATA -> new Claim(0, 0, 1);
+            case UPDATE, OVERWRITE -> new Claim(2, 3, 8);
+            case PARENT -> new Claim(3, 6, 16);
+            case CONTAINER -> new Claim(4, 7, 2);
+            case EPHEMERAL -> new Claim(5, 8, 2);
+        };
         long eighthBytes = limits.reserveBytes() / 8;
         long usedBytes = afterBytes - startBytes;
         if (takenBytes < LIGHT_SESSION_BYTES && growth.bytes() <= TreeGrowth.SMALL_BYTES) {

@@ -27,13 +27,12 @@ enum HistoryState {
 
     /** Returns {@code next}. Throws IllegalStateException if a running server cannot make that transition. */
     HistoryState to(HistoryState next) {
-        boolean isLegal =
-                switch (this) {
-                    case NEW, LOST -> next == LOST || next == MEMBER || next == OBSOLETE;
-                    case ALONE -> next == MEMBER;
-                    case MEMBER, ORIGINAL, FORKED -> next == MEMBER || next == FORKED || next == OBSOLETE;
-                    case OBSOLETE -> next == NEW;
-                };
+        boolean isLegal = switch (this) {
+            case NEW, LOST -> next == LOST || next == MEMBER || next == OBSOLETE;
+            case ALONE -> next == MEMBER;
+            case MEMBER, ORIGINAL, FORKED -> next == MEMBER || next == FORKED || next == OBSOLETE;
+            case OBSOLETE -> next == NEW;
+        };
         if (next != this && !isLegal) {
             throw new IllegalStateException("a history cannot go from " + this + " to " + next);
         }

@@ -224,15 +224,12 @@ class RequestAdmissionTest {
         List<Sender> senders = new ArrayList<>();
         for (int i = 0; i < 120; i++) {
             int bytes = random.nextInt(1 << random.nextInt(20));
-            Request request =
-                    switch (random.nextInt(4)) {
-                        case 0 -> new Request.Multi(List.of(Senders.write(bytes)));
-                        case 1 ->
-                            new Request.MultiRead(
-                                    Collections.nCopies(1 + bytes / 500, new Request.GetData("/", false)));
-                        case 2 -> new Request.Sync("/");
-                        default -> Senders.write(bytes);
-                    };
+            Request request = switch (random.nextInt(4)) {
+                case 0 -> new Request.Multi(List.of(Senders.write(bytes)));
+                case 1 -> new Request.MultiRead(Collections.nCopies(1 + bytes / 500, new Request.GetData("/", false)));
+                case 2 -> new Request.Sync("/");
+                default -> Senders.write(bytes);
+            };
             Sender sender = host.connect(request, 5);
             sender.bytesPerRound = sender.frame.length() / 4 + random.nextInt(2 * sender.frame.length());
             senders.add(sender);

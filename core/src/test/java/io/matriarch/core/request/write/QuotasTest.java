@@ -307,12 +307,11 @@ class QuotasTest {
             long session = 1;
             for (int i = 0; i < 300; i++) {
                 zxid = zxid.next();
-                Request request =
-                        switch (i % 30) {
-                            case 0 -> new Request.CreateSession(4000);
-                            case 29 -> new Request.CloseSession();
-                            default -> limitedWrite(random, true);
-                        };
+                Request request = switch (i % 30) {
+                    case 0 -> new Request.CreateSession(4000);
+                    case 29 -> new Request.CloseSession();
+                    default -> limitedWrite(random, true);
+                };
                 WriteRequest write = new WriteRequest(session, i, request.opcode(), request.encode(), List.of());
                 session += request instanceof Request.CloseSession ? 1 : 0;
                 Txn txn = prompt.preparation.prepare(write, zxid, 0);

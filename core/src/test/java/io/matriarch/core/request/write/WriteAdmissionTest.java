@@ -196,15 +196,14 @@ class WriteAdmissionTest {
         for (int i = 0; i < 30_000; i++) {
             long session = 1L + random.nextInt(4);
             String parent = "/p" + random.nextInt(6);
-            Request request =
-                    switch (random.nextInt(8)) {
-                        case 0 -> new Request.CloseSession();
-                        case 1 -> new Request.CreateSession(1000);
-                        case 2 -> create(parent, 0, 0);
-                        case 3 -> new Request.Delete(parent, -1);
-                        case 4 -> overwrite(parent, random.nextInt(20));
-                        default -> create(parent + "/" + random.nextInt(4), 0, EPHEMERAL);
-                    };
+            Request request = switch (random.nextInt(8)) {
+                case 0 -> new Request.CloseSession();
+                case 1 -> new Request.CreateSession(1000);
+                case 2 -> create(parent, 0, 0);
+                case 3 -> new Request.Delete(parent, -1);
+                case 4 -> overwrite(parent, random.nextInt(20));
+                default -> create(parent + "/" + random.nextInt(4), 0, EPHEMERAL);
+            };
             // A session id is never reused while its close is pending.
             if (request instanceof Request.CreateSession) {
                 commit(uncommitted.size());

@@ -138,7 +138,7 @@ public final class HttpPorts {
             }
             HttpPort local =
                     new HttpPort(port.what(), HttpAddresses.LOOPBACK, bound.getPort(), port.idleMillis(), port.gate());
-            return opening.listen(local, handler).handle((unused, failure) -> {
+            return opening.listen(local, handler).handle((_, failure) -> {
                 if (failure != null && address.isLoopbackAddress()) {
                     // Servers on different loopback addresses share this host by design, and only one can have
                     // 127.0.0.1.

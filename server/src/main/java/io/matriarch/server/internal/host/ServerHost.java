@@ -255,9 +255,11 @@ public final class ServerHost implements CoreLoop.Owner {
     @SuppressWarnings("FutureReturnValueIgnored") // the journal is flushed again at shutdown
     private ElectionJournal electionJournal(TraceLog traces) {
         ElectionJournal kept = ElectionJournal.in(
-                config.dataDir(), config.self(), ProcessInfo.version(), CoreLoop::now, write -> transport
-                        .loop()
-                        .schedule(write, ElectionJournal.DELAY_MILLIS, TimeUnit.MILLISECONDS));
+                config.dataDir(),
+                config.self(),
+                ProcessInfo.version(),
+                CoreLoop::now,
+                write -> transport.loop().schedule(write, ElectionJournal.DELAY_MILLIS, TimeUnit.MILLISECONDS));
         traces.addListener(kept::traced);
         return kept;
     }

@@ -76,10 +76,14 @@ public final class TlsMonitor {
     }
 
     private void gauge(Metrics metrics, String name, String help, ToLongFunction<TlsContext> value) {
-        metrics.family(name, Family.Type.GAUGE, help, () -> keys.ports().stream()
-                .map(port -> new Family.Sample(
-                        Map.of("key", port.label()), new Family.Amount(value.applyAsLong(port.context()))))
-                .toList());
+        metrics.family(
+                name,
+                Family.Type.GAUGE,
+                help,
+                () -> keys.ports().stream()
+                        .map(port -> new Family.Sample(
+                                Map.of("key", port.label()), new Family.Amount(value.applyAsLong(port.context()))))
+                        .toList());
     }
 
     /** Reloads changed stores. Logs each warning when it appears, and again every day. Calls must not overlap. */

@@ -245,10 +245,11 @@ public final class FourLetterWords {
     /** Compat: zxids in hexadecimal without a prefix, digests in decimal. */
     private static String digests(DigestLog log) {
         StringBuilder text = new StringBuilder();
-        log.entries().forEach(entry -> text.append(Long.toHexString(entry.zxid().value()))
-                .append(": ")
-                .append(entry.digest())
-                .append('\n'));
+        log.entries()
+                .forEach(entry -> text.append(Long.toHexString(entry.zxid().value()))
+                        .append(": ")
+                        .append(entry.digest())
+                        .append('\n'));
         return text.toString();
     }
 

@@ -135,8 +135,9 @@ public final class EtcdEnsemble implements AutoCloseable {
         ProcessBuilder builder =
                 new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD);
         // etcd would send the traffic to its peers through a proxy that the environment names.
-        builder.environment().keySet().removeIf(name -> name.toLowerCase(Locale.ROOT)
-                .endsWith("_proxy"));
+        builder.environment()
+                .keySet()
+                .removeIf(name -> name.toLowerCase(Locale.ROOT).endsWith("_proxy"));
         Process process = builder.start();
         ChildProcesses.started(process);
         processes.put(index, process);

@@ -204,8 +204,10 @@ final class MinorityRun {
         long startNanos = System.nanoTime();
         long zxid = load.lastZxid();
         // A later zxid shows that the member is also still connected.
-        boolean isCurrent = Await.isTrueWithin(TIMEOUT, POLL_INTERVAL, () -> members.stream()
-                .allMatch(member -> member.process().lastZxid() > zxid));
+        boolean isCurrent = Await.isTrueWithin(
+                TIMEOUT,
+                POLL_INTERVAL,
+                () -> members.stream().allMatch(member -> member.process().lastZxid() > zxid));
         return isCurrent ? Optional.of(Duration.ofNanos(System.nanoTime() - startNanos)) : Optional.empty();
     }
 }

@@ -22,7 +22,6 @@ final class WriteSchedule {
         nextDueNanos = startNanos;
     }
 
-    /** Unlike {@link Thread#sleep} on Java 17, does not round to milliseconds. */
     static void parkUntil(long nanos) {
         while (nanos - System.nanoTime() > 0) {
             LockSupport.parkNanos(nanos - System.nanoTime());

@@ -87,7 +87,7 @@ final class SidecarHost extends CandidateHost {
     private static void end(@Nullable Process process, boolean isKilled) {
         if (process != null) {
             // The handle keeps the output open, whose last lines are evidence.
-            boolean unused = isKilled
+            boolean _ = isKilled
                     ? process.toHandle().destroyForcibly()
                     : process.toHandle().destroy();
             process.onExit().join();

@@ -129,10 +129,11 @@ public record SoakReport(
                 Statistics.of(millis).median(),
                 Statistics.of(millis).max()));
         StringBuilder kinds = new StringBuilder();
-        faults.counts().forEach((kind, count) -> kinds.append(kinds.isEmpty() ? "" : ", ")
-                .append(count)
-                .append(' ')
-                .append(kind.label()));
+        faults.counts()
+                .forEach((kind, count) -> kinds.append(kinds.isEmpty() ? "" : ", ")
+                        .append(count)
+                        .append(' ')
+                        .append(kind.label()));
         line(text, "faults", "%s", kinds);
         line(text, "candidates", "%s", sizes());
         line(

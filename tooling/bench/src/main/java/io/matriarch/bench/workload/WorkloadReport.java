@@ -240,9 +240,10 @@ final class WorkloadReport {
     }
 
     private Optional<Double> ratio(Workload workload) {
-        return summary(workload, Flavor.MATRIARCH).flatMap(matriarch -> summary(workload, Flavor.APACHE)
-                .map(zookeeper ->
-                        matriarch.statistics().median() / zookeeper.statistics().median()));
+        return summary(workload, Flavor.MATRIARCH)
+                .flatMap(matriarch -> summary(workload, Flavor.APACHE)
+                        .map(zookeeper -> matriarch.statistics().median()
+                                / zookeeper.statistics().median()));
     }
 
     private static String number(Workload workload, double value) {

@@ -43,12 +43,14 @@ final class AclChecks {
                         new Request.SetAcl(path, Acl.OPEN, -1)));
                 assertThat(replies.get(0).err()).isZero();
                 assertThat(client.require(new Request.Exists(path, false)).body())
-                        .isInstanceOfSatisfying(Response.StatOnly.class, found -> assertThat(List.of(
-                                        found.stat().version(),
-                                        found.stat().cversion(),
-                                        found.stat().aversion()))
-                                .as("the versions of data, children and ACL after writes that follow a setACL")
-                                .containsExactly(0, 1, 1));
+                        .isInstanceOfSatisfying(
+                                Response.StatOnly.class,
+                                found -> assertThat(List.of(
+                                                found.stat().version(),
+                                                found.stat().cversion(),
+                                                found.stat().aversion()))
+                                        .as("the versions of data, children and ACL after writes that follow a setACL")
+                                        .containsExactly(0, 1, 1));
             }
         }
     }

@@ -62,14 +62,16 @@ final class AdminChecks {
     }
 
     private static EnsembleProcess start(TestedProduct product, String purpose, int port) throws IOException {
-        EnsembleProcess standalone = product.start(purpose, options -> options.withSetting("admin.enableServer", "true")
-                .withSetting("admin.serverAddress", "127.0.0.1")
-                .withSetting("admin.serverPort", String.valueOf(port))
-                .withSetting("admin.snapshot.enabled", "true")
-                .withSetting("admin.restore.enabled", "true")
-                .withSetting("admin.rateLimiterIntervalInMS", "0")
-                // Matriarch's additional policy would hide a fault in the rule that it shares with ZooKeeper.
-                .withSetting("admin.enforceClientAccess", "false"));
+        EnsembleProcess standalone = product.start(
+                purpose,
+                options -> options.withSetting("admin.enableServer", "true")
+                        .withSetting("admin.serverAddress", "127.0.0.1")
+                        .withSetting("admin.serverPort", String.valueOf(port))
+                        .withSetting("admin.snapshot.enabled", "true")
+                        .withSetting("admin.restore.enabled", "true")
+                        .withSetting("admin.rateLimiterIntervalInMS", "0")
+                        // Matriarch's additional policy would hide a fault in the rule that it shares with ZooKeeper.
+                        .withSetting("admin.enforceClientAccess", "false"));
         await("the admin port")
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .until(() -> send(request(port, "ruok")).statusCode() == OK);

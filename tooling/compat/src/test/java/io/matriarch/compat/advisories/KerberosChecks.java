@@ -10,7 +10,6 @@ import io.matriarch.wire.client.Reply;
 import io.matriarch.wire.client.Request;
 import io.matriarch.wire.client.Response;
 import java.io.IOException;
-import java.security.PrivilegedExceptionAction;
 import java.util.List;
 import java.util.Map;
 import javax.security.auth.Subject;
@@ -29,10 +28,12 @@ final class KerberosChecks {
             realm.writeJaas("jaas.conf", realm.section("Server", SERVICE));
             realm.makeDefault();
             Subject ann = realm.login("ann");
-            try (EnsembleProcess standalone = product.start("client-kerberos", options -> realm.knownTo(
-                            options, "jaas.conf")
-                    .withSetting("authProvider.sasl", "org.apache.zookeeper.server.auth.SASLAuthenticationProvider")
-                    .withSetting("security.auth_to_local", "RULE:[2:$1]"))) {
+            try (EnsembleProcess standalone = product.start(
+                    "client-kerberos",
+                    options -> realm.knownTo(options, "jaas.conf")
+                            .withSetting(
+                                    "authProvider.sasl", "org.apache.zookeeper.server.auth.SASLAuthenticationProvider")
+                            .withSetting("security.auth_to_local", "RULE:[2:$1]"))) {
                 assertThat(identitiesAfterLogin(standalone.server(1), ann, "ann@EXAMPLE.COM"))
                         .contains("ann@EXAMPLE.COM");
                 assertThat(identitiesAfterLogin(standalone.server(1), ann, "bob"))
@@ -45,7 +46,7 @@ final class KerberosChecks {
     private static List<String> identitiesAfterLogin(ServerProcess server, Subject subject, String authorizationId)
             throws Exception {
         try (WireSession client = new WireSession(server)) {
-            Subject.doAs(subject, (PrivilegedExceptionAction<Boolean>) () -> logIn(client, authorizationId));
+            Subject.callAs(subject, () -> logIn(client, authorizationId));
             return client.send(new Request.WhoAmI()).body() instanceof Response.WhoAmI who
                     ? who.ids().stream().map(id -> String.valueOf(id.id())).toList()
                     : List.of();
@@ -73,7 +74,9 @@ final class KerberosChecks {
             realm.writeJaas("jaas.conf", realm.section("QuorumServer", SERVICE), realm.section("QuorumLearner", "ann"));
             PeerChecks.assertNoQuorum(
                     product.create(
-                            "peer-kerberos", 2, options -> PeerChecks.requiringSasl(realm.knownTo(options, "jaas.conf"))
+                            "peer-kerberos",
+                            2,
+                            options -> PeerChecks.requiringSasl(realm.knownTo(options, "jaas.conf"))
                                     .withSetting("quorum.auth.kerberos.servicePrincipal", SERVICE)),
                     "ann@EXAMPLE.COM(, whose host is not an ensemble member| is not authorized to connect)");
         }

@@ -35,10 +35,13 @@ final class PeerChecks {
         Path key = tls.issue("reverse", Extension.alternativeNames("dns:reverse.example"));
         Path hosts = Files.writeString(directory.resolve("hosts"), "127.0.0.1 reverse.example localhost\n");
         assertNoQuorum(
-                product.create("reverse-dns", 2, options -> tls.withQuorumKey(options, key)
-                        .withJvmFlag("-Djdk.net.hosts.file=" + hosts)
-                        .withSetting("fips-mode", "false")
-                        .withSetting("ssl.quorum.allowReverseDnsLookup", "false")),
+                product.create(
+                        "reverse-dns",
+                        2,
+                        options -> tls.withQuorumKey(options, key)
+                                .withJvmFlag("-Djdk.net.hosts.file=" + hosts)
+                                .withSetting("fips-mode", "false")
+                                .withSetting("ssl.quorum.allowReverseDnsLookup", "false")),
                 WRONG_HOST);
     }
 
@@ -49,9 +52,12 @@ final class PeerChecks {
                 QuorumServer { org.apache.zookeeper.server.auth.DigestLoginModule required user_zk="secret"; };
                 QuorumLearner { org.apache.zookeeper.server.auth.DigestLoginModule required username="zk" password="secret"; };
                 """);
-        EnsembleProcess pair = product.create("peer-sasl", 2, options -> requiringSasl(options)
-                .withJvmFlag("-Djava.security.auth.login.config=" + jaas)
-                .withSetting("fips-mode", "false"));
+        EnsembleProcess pair = product.create(
+                "peer-sasl",
+                2,
+                options -> requiringSasl(options)
+                        .withJvmFlag("-Djava.security.auth.login.config=" + jaas)
+                        .withSetting("fips-mode", "false"));
         // The server with the larger id opens the election connection, so server 1 decides.
         TestedProduct.removeSettings(pair.server(2), "quorum.auth.");
         assertNoQuorum(pair, "it did not authenticate|Learner not trying to authenticate");

@@ -56,11 +56,15 @@ final class TestedProduct implements AutoCloseable {
     /** Returns the standalone server for the checks that cannot harm it. */
     ServerProcess shared() throws IOException {
         if (shared == null) {
-            shared = start("shared", options -> options.withSetting("audit.enable", "true")
-                    .withSetting("authProvider.1", "org.apache.zookeeper.server.auth.EnsembleAuthenticationProvider")
-                    .withSetting("ensembleAuthName", "east")
-                    // The harness writes this file. Its pattern escapes nothing, unlike Matriarch's default format.
-                    .withJvmFlag(Flavor.MATRIARCH, "-Dlogback.configurationFile=logback.xml"));
+            shared = start(
+                    "shared",
+                    options -> options.withSetting("audit.enable", "true")
+                            .withSetting(
+                                    "authProvider.1", "org.apache.zookeeper.server.auth.EnsembleAuthenticationProvider")
+                            .withSetting("ensembleAuthName", "east")
+                            // The harness writes this file. Its pattern escapes nothing, unlike Matriarch's default
+                            // format.
+                            .withJvmFlag(Flavor.MATRIARCH, "-Dlogback.configurationFile=logback.xml"));
         }
         return shared.server(1);
     }

@@ -63,8 +63,9 @@ public final class ClientProbe {
                     "lock",
                     () -> session.lock(probe.root + "/lock").tryAcquire(TIMEOUT).isPresent());
             print("job", () -> probe.job(session));
-            print("tree", () -> session.watchTree(probe.root + "/lock", event -> {})
-                    .awaitComplete(TIMEOUT));
+            print(
+                    "tree",
+                    () -> session.watchTree(probe.root + "/lock", event -> {}).awaitComplete(TIMEOUT));
         }
         print("lost reply", probe::lostReply);
         print("host provider", probe::hostProvider);

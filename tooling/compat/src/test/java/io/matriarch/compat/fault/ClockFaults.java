@@ -117,8 +117,9 @@ class ClockFaults {
                 .as("who led among candidates, and how often it began")
                 .hasSize(1 + gainsBeyondTheLease())
                 .allMatch(line -> line.equals(first));
-        assertThat(watchers).allSatisfy(watcher -> assertThat(watcher.states())
-                .containsExactly(Watcher.Event.KeeperState.SyncConnected));
+        assertThat(watchers)
+                .allSatisfy(watcher ->
+                        assertThat(watcher.states()).containsExactly(Watcher.Event.KeeperState.SyncConnected));
     }
 
     private static int gainsBeyondTheLease() {

@@ -60,8 +60,10 @@ class DamagedEnsembleTest {
 
     private static void stopWhenInSync(TestEnsemble ensemble) {
         Zxid last = ensemble.leader().status().orElseThrow().lastCommitted();
-        await().atMost(LIMIT).until(() -> ensemble.servers().stream()
-                .allMatch(server -> !last.isAfter(server.status().orElseThrow().lastCommitted())));
+        await().atMost(LIMIT)
+                .until(() -> ensemble.servers().stream()
+                        .allMatch(server ->
+                                !last.isAfter(server.status().orElseThrow().lastCommitted())));
         ensemble.servers().forEach(TestServer::stop);
     }
 
@@ -146,11 +148,12 @@ class DamagedEnsembleTest {
 
             ensemble.server(3).start();
             for (TestServer server : List.of(ensemble.server(3), ensemble.leader())) {
-                await().atMost(LIMIT).until(() -> !server.status()
-                        .orElseThrow()
-                        .integrity()
-                        .warnings()
-                        .isEmpty());
+                await().atMost(LIMIT)
+                        .until(() -> !server.status()
+                                .orElseThrow()
+                                .integrity()
+                                .warnings()
+                                .isEmpty());
             }
             assertThat(ensemble.server(3).status().orElseThrow().isServing()).isFalse();
 

@@ -32,8 +32,9 @@ class DiskSpaceFaults {
     @ValueSource(strings = {"follower", "leader"})
     void aFullDiskStopsItsServerAndNobodyElse(String role) throws Exception {
         EnsembleProcess ensemble = SERVERS.create(
-                role, Collections.nCopies(3, Servers.underTest()), options -> options.withSetting("preAllocSize", "64")
-                        .withSetting("snapCount", "2000"));
+                role,
+                Collections.nCopies(3, Servers.underTest()),
+                options -> options.withSetting("preAllocSize", "64").withSetting("snapCount", "2000"));
         List<SmallDisk> disks = new ArrayList<>();
         try {
             for (ServerProcess server : ensemble.servers()) {

@@ -84,9 +84,10 @@ final class ElectionsInARow {
 
     /** Three servers in this process, and {@code count} elections. */
     static ElectionsInARow run(String name, int count, Loss loss) throws Exception {
-        try (TestEnsemble ensemble = TestEnsemble.start(3, settings -> settings.snapCount(SNAP_COUNT)
-                .tickMillis(TICK_MILLIS)
-                .limits(INIT_TICKS, SYNC_TICKS))) {
+        try (TestEnsemble ensemble = TestEnsemble.start(
+                3,
+                settings ->
+                        settings.snapCount(SNAP_COUNT).tickMillis(TICK_MILLIS).limits(INIT_TICKS, SYNC_TICKS))) {
             ElectionsInARow row = new ElectionsInARow(name, ensemble, loss);
             try {
                 for (int done = 0; done < count; done += STRETCH) {

@@ -108,10 +108,13 @@ class ForceFaults {
             ServerProcess old = ensemble.leader();
             long beganNanos = System.nanoTime();
             machine(old).forceTakes(Duration.ofDays(365));
-            await("another leads").atMost(Addresses.START_BOUND).until(() -> ensemble.servers().stream()
-                    .filter(server -> server != old)
-                    .anyMatch(server ->
-                            server.status().filter(ServerStatus::isLeader).isPresent()));
+            await("another leads")
+                    .atMost(Addresses.START_BOUND)
+                    .until(() -> ensemble.servers().stream()
+                            .filter(server -> server != old)
+                            .anyMatch(server -> server.status()
+                                    .filter(ServerStatus::isLeader)
+                                    .isPresent()));
             long replacedMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos);
             judged.awaitReplies(REPLIES);
             machine(old).mend();

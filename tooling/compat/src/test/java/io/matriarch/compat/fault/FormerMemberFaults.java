@@ -49,8 +49,9 @@ class FormerMemberFaults {
     @MethodSource("ensembles")
     void formerMembersNeitherJoinNorOverwriteTheSurvivor(List<Flavor> flavors, boolean isDynamic) throws Exception {
         ensemble = SERVERS.create(
-                flavors.get(0) + "-" + flavors.get(1) + "-" + isDynamic, flavors, options -> options.withSetting(
-                                "reconfigEnabled", String.valueOf(isDynamic))
+                flavors.get(0) + "-" + flavors.get(1) + "-" + isDynamic,
+                flavors,
+                options -> options.withSetting("reconfigEnabled", String.valueOf(isDynamic))
                         .withJvmFlag("-Dzookeeper.skipACL=yes"));
         shell = new OperatorShell(ensemble);
         try {

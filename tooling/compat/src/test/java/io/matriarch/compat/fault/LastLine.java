@@ -21,8 +21,9 @@ final class LastLine {
                 lines.stream().filter(line -> line.contains("ERROR")).toList();
         System.out.println("the last line of " + victim + ": " + errors);
         // The cause is logged when the shutdown starts, and again when it has ended.
-        assertThat(errors).hasSize(2).allSatisfy(error -> assertThat(error)
-                .contains(what, "version-2", "check the disk"));
+        assertThat(errors)
+                .hasSize(2)
+                .allSatisfy(error -> assertThat(error).contains(what, "version-2", "check the disk"));
         assertThat(lines).last().isEqualTo(errors.get(1));
     }
 }

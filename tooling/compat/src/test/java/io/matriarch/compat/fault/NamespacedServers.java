@@ -37,8 +37,10 @@ final class NamespacedServers implements AutoCloseable {
             for (int sid : made.sids()) {
                 made.startServer(sid);
             }
-            await("all serve").atMost(Addresses.START_BOUND).until(() -> made.sids().stream()
-                    .allMatch(sid -> made.mode(sid).isPresent()));
+            await("all serve")
+                    .atMost(Addresses.START_BOUND)
+                    .until(() ->
+                            made.sids().stream().allMatch(sid -> made.mode(sid).isPresent()));
             return made;
         } catch (IOException | RuntimeException e) {
             made.close();

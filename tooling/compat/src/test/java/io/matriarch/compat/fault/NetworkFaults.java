@@ -122,7 +122,9 @@ class NetworkFaults {
     }
 
     private static void awaitService(NamespacedServers servers) {
-        await("all serve").atMost(Addresses.START_BOUND).until(() -> servers.sids().stream()
-                .allMatch(sid -> servers.mode(sid).isPresent()));
+        await("all serve")
+                .atMost(Addresses.START_BOUND)
+                .until(() -> servers.sids().stream()
+                        .allMatch(sid -> servers.mode(sid).isPresent()));
     }
 }

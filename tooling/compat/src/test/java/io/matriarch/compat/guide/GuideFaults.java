@@ -59,9 +59,11 @@ class GuideFaults {
             DatabaseServer database = databases.get(kind);
             Path directory = Files.createDirectory(logs.resolve(scenario.toString()));
             Future<List<String>> violations = threads.submit(() -> soak(scenario, database, directory));
-            tests.add(DynamicTest.dynamicTest(scenario + " on " + kind, () -> assertThat(violations.get())
-                    .as("%s on %s, seed %d, logs in %s", scenario, kind, seed, directory)
-                    .isEmpty()));
+            tests.add(DynamicTest.dynamicTest(
+                    scenario + " on " + kind,
+                    () -> assertThat(violations.get())
+                            .as("%s on %s, seed %d, logs in %s", scenario, kind, seed, directory)
+                            .isEmpty()));
         }
         return tests;
     }

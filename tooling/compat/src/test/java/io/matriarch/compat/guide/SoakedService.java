@@ -53,7 +53,11 @@ final class SoakedService implements AutoCloseable {
         tables = new LedgerTables(databaseUrl);
         for (String host : List.of("a", "b")) {
             instances.add(new ExampleInstance(
-                    host, directory, ensemble.port(), database.port(), (servers, port) -> program.instance(
+                    host,
+                    directory,
+                    ensemble.port(),
+                    database.port(),
+                    (servers, port) -> program.instance(
                                     servers, database.url(name, DatabaseServer.USER, port), brokerProperties())
                             .wrappedIn(wrapper)
                             .env("TZ", host.equals("a") ? "UTC" : "Asia/Tokyo")));
@@ -80,8 +84,11 @@ final class SoakedService implements AutoCloseable {
                 .in(directory)
                 .outputTo(directory.resolve("broker.log"))
                 .start();
-        await(START_BOUND, POLL_INTERVAL, "the broker accepts messages", () -> !tables.ids("sent")
-                .isEmpty());
+        await(
+                START_BOUND,
+                POLL_INTERVAL,
+                "the broker accepts messages",
+                () -> !tables.ids("sent").isEmpty());
         return broker;
     }
 

@@ -15,7 +15,6 @@ import io.matriarch.wire.Id;
 import io.matriarch.wire.client.Request;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.PrivilegedExceptionAction;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +53,7 @@ class KerberosLoginTest {
 
     /** Goes through a whole login with the ticket of {@code subject} for {@code service}. */
     private static String login(LoginConnection client, Subject subject, String service) throws Exception {
-        return Subject.doAs(subject, (PrivilegedExceptionAction<String>) () -> {
+        return Subject.callAs(subject, () -> {
             SaslClient mechanism =
                     Sasl.createSaslClient(new String[] {"GSSAPI"}, null, service, "127.0.0.1", Map.of(), null);
             return client.login(mechanism);
@@ -113,10 +112,11 @@ class KerberosLoginTest {
         try (EnsembleProcess matriarch = start("refusals", Servers.underTest(), options -> options)) {
             wrong.play(matriarch.server(1).clientAddress());
             wrong.play(matriarch.server(1).clientAddress());
-            await().atMost(Duration.ofSeconds(20)).untilAsserted(() -> assertThat(
-                            Files.readString(matriarch.server(1).log()))
-                    .containsOnlyOnce("a client at 127.0.0.1 did not prove who it is: ")
-                    .contains("the ticket is for a principal that is not in this server's keytab"));
+            await().atMost(Duration.ofSeconds(20))
+                    .untilAsserted(() -> assertThat(
+                                    Files.readString(matriarch.server(1).log()))
+                            .containsOnlyOnce("a client at 127.0.0.1 did not prove who it is: ")
+                            .contains("the ticket is for a principal that is not in this server's keytab"));
         }
     }
 
@@ -127,9 +127,11 @@ class KerberosLoginTest {
 
     @Test
     void principalsAreKnownByWhatTheRulesLeave() throws Exception {
-        assertAlike("short", options -> options.withSetting("kerberos.removeHostFromPrincipal", "true")
-                .withSetting("kerberos.removeRealmFromPrincipal", "true")
-                .withSetting("security.auth_to_local", "RULE:[2:$1](svc)s/svc/robot/ DEFAULT"));
+        assertAlike(
+                "short",
+                options -> options.withSetting("kerberos.removeHostFromPrincipal", "true")
+                        .withSetting("kerberos.removeRealmFromPrincipal", "true")
+                        .withSetting("security.auth_to_local", "RULE:[2:$1](svc)s/svc/robot/ DEFAULT"));
     }
 
     /** Deviation: Apache's server asks the KDC when it starts, and again before its ticket ends. */

@@ -28,12 +28,11 @@ record EventBurst(
         Kind kind = choices.oneIn(3) ? Kind.RECURSIVE : choices.of(Kind.values());
         int nameBytes = choices.oneIn(4) ? choices.size(50, 5000) : 19;
         int znodes = choices.size(500, Math.min(20_000, 4_000_000 / nameBytes));
-        int maxEvents =
-                switch (kind) {
-                    case RECURSIVE, PARENT -> 4_000_000;
-                    case SET_WATCHES -> 600_000;
-                    default -> 120_000;
-                };
+        int maxEvents = switch (kind) {
+            case RECURSIVE, PARENT -> 4_000_000;
+            case SET_WATCHES -> 600_000;
+            default -> 120_000;
+        };
         int watchers = choices.size(2, Math.min(200, maxEvents / znodes / (1 + nameBytes / 60)));
         int stalled = choices.oneIn(3) ? choices.size(1, watchers - 1) : 0;
         return new EventBurst(kind, znodes, nameBytes, watchers, stalled, choices.oneIn(2), choices.oneIn(2));

@@ -22,18 +22,15 @@ record ReadPipelines(Kind kind, int items, int itemBytes, int clients, int depth
 
     static ReadPipelines draw(Choices choices, Pace pace) {
         Kind kind = choices.oneIn(4) ? Kind.DATA : choices.of(Kind.values());
-        int itemBytes =
-                switch (kind) {
-                    case DATA, ACL, MULTI_DATA -> choices.size(1000, Requests.MAX_DATA_BYTES);
-                    default -> choices.size(16, 1500);
-                };
-        int items =
-                switch (kind) {
-                    case DATA, ACL -> 1;
-                    case MULTI_DATA -> choices.size(2, 12_000_000 / itemBytes);
-                    default ->
-                        choices.size(500, Math.min(20_000, (choices.oneIn(4) ? 12_000_000 : 3_000_000) / itemBytes));
-                };
+        int itemBytes = switch (kind) {
+            case DATA, ACL, MULTI_DATA -> choices.size(1000, Requests.MAX_DATA_BYTES);
+            default -> choices.size(16, 1500);
+        };
+        int items = switch (kind) {
+            case DATA, ACL -> 1;
+            case MULTI_DATA -> choices.size(2, 12_000_000 / itemBytes);
+            default -> choices.size(500, Math.min(20_000, (choices.oneIn(4) ? 12_000_000 : 3_000_000) / itemBytes));
+        };
         int total = Math.min(20_000, choices.size(40, 400) * 1_000_000 / (items * (itemBytes + 20)));
         int clients = kind == Kind.EPHEMERALS
                 ? 1

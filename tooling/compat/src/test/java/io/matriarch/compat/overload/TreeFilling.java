@@ -25,20 +25,18 @@ record TreeFilling(int megabytes, Shape shape, int sizeBytes, int znodes, int ba
     private static final int ROUND_BYTES = 3_000_000;
 
     static TreeFilling draw(Choices choices) {
-        int megabytes =
-                switch (choices.below(6)) {
-                    case 0 -> 0;
-                    case 1 -> 1 + choices.below(30);
-                    case 2, 3 -> 30 + choices.below(56);
-                    default -> FULL;
-                };
+        int megabytes = switch (choices.below(6)) {
+            case 0 -> 0;
+            case 1 -> 1 + choices.below(30);
+            case 2, 3 -> 30 + choices.below(56);
+            default -> FULL;
+        };
         Shape shape = choices.of(Shape.values());
-        int sizeBytes =
-                switch (shape) {
-                    case TINY, EPHEMERAL -> choices.size(1, 100);
-                    case LARGE -> choices.size(10_000, Requests.MAX_DATA_BYTES);
-                    case LONG_NAMES, ACLS -> choices.size(100, 100_000);
-                };
+        int sizeBytes = switch (shape) {
+            case TINY, EPHEMERAL -> choices.size(1, 100);
+            case LARGE -> choices.size(10_000, Requests.MAX_DATA_BYTES);
+            case LONG_NAMES, ACLS -> choices.size(100, 100_000);
+        };
         int znodes = shape == Shape.LARGE || choices.oneIn(shape == Shape.TINY ? 4 : 8)
                 ? Integer.MAX_VALUE
                 : Math.min(15_000, 10_000_000 / sizeBytes);

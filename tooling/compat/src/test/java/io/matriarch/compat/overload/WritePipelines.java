@@ -20,12 +20,11 @@ record WritePipelines(Kind kind, int sizeBytes, int clients, int depth, Pace pac
     static WritePipelines draw(Choices choices) {
         Kind kind = choices.oneIn(4) ? Kind.DATA : choices.of(Kind.values());
         int sizeBytes = choices.size(100, Requests.MAX_DATA_BYTES);
-        int megabytes =
-                switch (kind) {
-                    case DATA, CREATE_AND_DELETE -> choices.size(8, 150);
-                    case ACL, LONG_NAMES -> choices.size(4, 30);
-                    case MULTI -> choices.size(2, 10);
-                };
+        int megabytes = switch (kind) {
+            case DATA, CREATE_AND_DELETE -> choices.size(8, 150);
+            case ACL, LONG_NAMES -> choices.size(4, 30);
+            case MULTI -> choices.size(2, 10);
+        };
         int total = Math.min(10_000, megabytes * 1_000_000 / sizeBytes);
         int clients = choices.size(1, Math.min(total, 150));
         return new WritePipelines(

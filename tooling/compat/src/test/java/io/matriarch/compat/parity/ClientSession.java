@@ -59,7 +59,7 @@ final class ClientSession implements AutoCloseable {
     }
 
     private static void closeInBackground(ZooKeeper client) {
-        var unused = Background.run(() -> {
+        var _ = Background.run(() -> {
             try {
                 client.close();
             } catch (InterruptedException e) {

@@ -40,7 +40,7 @@ final class NameServer implements AutoCloseable {
     NameServer(HostNetwork network) throws IOException {
         this.network = network;
         socket = new DatagramSocket(new InetSocketAddress(network.nameServerAddress(), 53));
-        var unused = Background.run(this::serve);
+        var _ = Background.run(this::serve);
     }
 
     void replyWith(Reply next) {

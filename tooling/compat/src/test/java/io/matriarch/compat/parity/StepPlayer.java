@@ -149,8 +149,10 @@ final class StepPlayer {
     }
 
     private void impair(OperatorEvent event, HostNetwork.Impairment impairment) {
-        hold(event, () -> load.withWritesInFlight(() -> ensemble.network().impair(impairment)), () -> ensemble.network()
-                .repair(impairment));
+        hold(
+                event,
+                () -> load.withWritesInFlight(() -> ensemble.network().impair(impairment)),
+                () -> ensemble.network().repair(impairment));
     }
 
     /** The duration includes the time to begin, so that it is equal for a product that stops slowly. */

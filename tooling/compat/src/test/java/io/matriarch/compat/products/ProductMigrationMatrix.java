@@ -54,14 +54,12 @@ class ProductMigrationMatrix {
         try (ProductProcesses processes = new ProductProcesses(Path.of(libraries), directory, List.of(SOLR_TIMEOUT));
                 Writer writer = new Writer(ensemble.connectString(), "/written", Duration.ofMillis(50));
                 Adoption adoption = new Adoption(ensemble, () -> Adoption.awaitWrites(List.of(writer)))) {
-            MovableProduct product =
-                    switch (name) {
-                        case "kafka" -> new KafkaCluster(processes, ensemble.connectString(), new ZKClientConfig());
-                        case "solr" -> new SolrCluster(processes, ensemble.connectString());
-                        default ->
-                            throw new IllegalArgumentException(
-                                    "Invalid product.name '" + name + "': expected kafka or solr");
-                    };
+            MovableProduct product = switch (name) {
+                case "kafka" -> new KafkaCluster(processes, ensemble.connectString(), new ZKClientConfig());
+                case "solr" -> new SolrCluster(processes, ensemble.connectString());
+                default ->
+                    throw new IllegalArgumentException("Invalid product.name '" + name + "': expected kafka or solr");
+            };
             product.start();
             processes.await("a leader").until(product::leader, Optional::isPresent);
             MovableProduct.Load load = product.startLoad();

@@ -37,15 +37,14 @@ class ProductsMatrix {
         EnsembleProcess ensemble = SERVERS.start(name, Collections.nCopies(3, Servers.underTest()));
         Path directory = ensemble.server(1).directory().resolveSibling("product");
         try (ProductProcesses processes = new ProductProcesses(Path.of(libraries), directory, List.of())) {
-            Product product =
-                    switch (name) {
-                        case "kafka" -> new KafkaCluster(processes, ensemble.connectString(), new ZKClientConfig());
-                        case "solr" -> new SolrCluster(processes, ensemble.connectString());
-                        case "hdfs" -> new HdfsCluster(processes, ensemble.connectString());
-                        default ->
-                            throw new IllegalArgumentException(
-                                    "Invalid product.name '" + name + "': expected kafka, solr or hdfs");
-                    };
+            Product product = switch (name) {
+                case "kafka" -> new KafkaCluster(processes, ensemble.connectString(), new ZKClientConfig());
+                case "solr" -> new SolrCluster(processes, ensemble.connectString());
+                case "hdfs" -> new HdfsCluster(processes, ensemble.connectString());
+                default ->
+                    throw new IllegalArgumentException(
+                            "Invalid product.name '" + name + "': expected kafka, solr or hdfs");
+            };
             product.start();
             processes.await("a leader").until(product::leader, Optional::isPresent);
             product.write("first", records("first"));

@@ -45,13 +45,16 @@ final class AclSteps {
                 step("exists of it", s -> s.stat("/acl/shut")),
                 step("getACL of it", s -> s.client().getACL("/acl/shut", null)),
                 step("create below it", s -> create(s, "/acl/shut/in", Perms.ALL)),
-                step("setACL, twice the same entry", s -> s.client()
-                        .setACL("/acl/shut", list(new ACL(Perms.ALL, ANYONE), new ACL(Perms.ALL, ANYONE)), -1)),
+                step(
+                        "setACL, twice the same entry",
+                        s -> s.client()
+                                .setACL("/acl/shut", list(new ACL(Perms.ALL, ANYONE), new ACL(Perms.ALL, ANYONE)), -1)),
                 step("it is kept once", s -> s.client().getACL("/acl/shut", null)),
                 step("setACL of nothing", s -> s.client().setACL("/nothing", acl(Perms.ALL), -1)),
                 step("/zookeeper/config is for reading", s -> s.client().getACL("/zookeeper/config", null)),
-                step("C7: an empty list", s -> s.client()
-                        .create("/acl/none", bytes(""), list(), CreateMode.PERSISTENT)),
+                step(
+                        "C7: an empty list",
+                        s -> s.client().create("/acl/none", bytes(""), list(), CreateMode.PERSISTENT)),
                 step("C7: somebody in world", s -> create(s, "/acl/none", new Id("world", "me"))),
                 step("C7: a scheme nobody knows", s -> create(s, "/acl/none", new Id("nobody", "me"))),
                 step("C6: auth without any", s -> create(s, "/acl/none", new Id("auth", ""))));

@@ -51,14 +51,16 @@ final class ZnodeSteps {
                 step("K8: container", s -> s.create("/create/box", "", CreateMode.CONTAINER)),
                 step("its stat", s -> s.stat("/create/box")),
                 step("K7: a child of a container", s -> s.create("/create/box/in")),
-                step("K4: with TTL when disabled", s -> s.client()
-                        .create(
-                                "/create/ttl",
-                                bytes(""),
-                                ZooDefs.Ids.OPEN_ACL_UNSAFE,
-                                CreateMode.PERSISTENT_WITH_TTL,
-                                null,
-                                1000)),
+                step(
+                        "K4: with TTL when disabled",
+                        s -> s.client()
+                                .create(
+                                        "/create/ttl",
+                                        bytes(""),
+                                        ZooDefs.Ids.OPEN_ACL_UNSAFE,
+                                        CreateMode.PERSISTENT_WITH_TTL,
+                                        null,
+                                        1000)),
                 step("the connection still works", s -> s.stat("/create")),
                 step("names of every letter allowed", s -> s.create("/create/ä %:\\... .a")),
                 step("500000 bytes", s -> {
@@ -142,9 +144,11 @@ final class ZnodeSteps {
                 step(
                         "K9: my ephemerals",
                         s -> s.client().getEphemerals().stream().sorted().toList()),
-                step("K9: with a prefix", s -> s.client().getEphemerals("/count/b").stream()
-                        .sorted()
-                        .toList()),
+                step(
+                        "K9: with a prefix",
+                        s -> s.client().getEphemerals("/count/b").stream()
+                                .sorted()
+                                .toList()),
                 step(
                         "K9: with half a name",
                         s -> s.client().getEphemerals("/cou").stream().sorted().toList()),

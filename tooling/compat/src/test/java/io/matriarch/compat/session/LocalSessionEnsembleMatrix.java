@@ -68,8 +68,10 @@ class LocalSessionEnsembleMatrix {
     }
 
     private static EnsembleProcess start(String name, List<Flavor> flavors, boolean isUpgrading) {
-        EnsembleProcess ensemble =
-                SERVERS.create(name, flavors, options -> options.withSetting("localSessionsEnabled", "true")
+        EnsembleProcess ensemble = SERVERS.create(
+                name,
+                flavors,
+                options -> options.withSetting("localSessionsEnabled", "true")
                         .withSetting("localSessionsUpgradingEnabled", String.valueOf(isUpgrading)));
         // Two can only decide together, and so for the higher id.
         ensemble.server(3).start();

@@ -47,8 +47,9 @@ class ReadOnlyEnsembleMatrix {
     void anObserverServesReadersToo() throws Exception {
         Flavor matriarch = Servers.underTest();
         EnsembleProcess ensemble = SERVERS.create(
-                "observer", List.of(matriarch, matriarch, matriarch), options -> options.withObservers(Set.of(3))
-                        .withJvmFlag("-Dreadonlymode.enabled=true"));
+                "observer",
+                List.of(matriarch, matriarch, matriarch),
+                options -> options.withObservers(Set.of(3)).withJvmFlag("-Dreadonlymode.enabled=true"));
         ensemble.startAll();
         ensemble.awaitServing(Clients.SERVING_BOUND);
         leaveAlone(ensemble, 3);
@@ -57,9 +58,11 @@ class ReadOnlyEnsembleMatrix {
     }
 
     private static List<String> story(String name, List<Flavor> flavors, int survivor) throws Exception {
-        EnsembleProcess ensemble =
-                SERVERS.create(name, flavors, options -> options.withSetting("localSessionsEnabled", "true")
-                        .withJvmFlag("-Dreadonlymode.enabled=true"));
+        EnsembleProcess ensemble = SERVERS.create(
+                name,
+                flavors,
+                options ->
+                        options.withSetting("localSessionsEnabled", "true").withJvmFlag("-Dreadonlymode.enabled=true"));
         ensemble.startAll();
         ensemble.awaitServing(Clients.SERVING_BOUND);
         ZooKeeper author = Clients.connect(ensemble.connectString());

@@ -45,9 +45,11 @@ class SessionSecretEnsembleMatrix {
     @Test
     void sessionSurvivesEnablingChangingAndDisablingTheSecret_andTheReturnToZooKeeper() throws Exception {
         String digest = DigestAuthenticationProvider.generateDigest(SUPERUSER);
-        ensemble = SERVERS.create("ensemble", Collections.nCopies(3, Flavor.MATRIARCH), options -> options.withSetting(
-                        "matriarch.isolation", "true")
-                .withSetting("DigestAuthenticationProvider.superDigest", digest));
+        ensemble = SERVERS.create(
+                "ensemble",
+                Collections.nCopies(3, Flavor.MATRIARCH),
+                options -> options.withSetting("matriarch.isolation", "true")
+                        .withSetting("DigestAuthenticationProvider.superDigest", digest));
         ensemble.startAll();
         ensemble.awaitServing(Clients.SERVING_BOUND);
         client = Clients.connect(ensemble.connectString(), 40_000, event -> {});

@@ -141,7 +141,7 @@ public final class DatabaseServer implements AutoCloseable {
     /** Returns the JDBC URL through {@code viaPort}, which is the server's port or that of a proxy. */
     public String url(String database, String user, int viaPort) {
         return "jdbc:" + kind.name().toLowerCase(Locale.ROOT) + "://127.0.0.1:" + viaPort + "/" + database + "?user="
-                + user;
+                + user + (kind == DatabaseKind.MARIADB ? "&sslMode=disable" : "");
     }
 
     @Override

@@ -61,7 +61,7 @@ public final class ChildProcess implements AutoCloseable {
         StringBuilder skipped = new StringBuilder();
         // A read from a pipe has no timeout and ignores interrupts.
         var watchdog = new CompletableFuture<Boolean>();
-        var unused = watchdog.completeOnTimeout(true, DEFAULT_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+        var _ = watchdog.completeOnTimeout(true, DEFAULT_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                 .thenRun(this::close);
         try {
             for (String line = reader().readLine(); line != null; line = reader().readLine()) {

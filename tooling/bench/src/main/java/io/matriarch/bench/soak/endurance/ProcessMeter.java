@@ -42,17 +42,21 @@ final class ProcessMeter {
                 .run(Checks.TIMEOUT)
                 .checked()
                 .output();
-        // Releases the memory that malloc has kept for reuse. Before Java 17.0.9, the command is unknown and changes
-        // nothing.
+        // Releases the memory that malloc has kept for reuse.
         jcmd(pid, "System.trim_native_heap").run(Checks.TIMEOUT);
         Map<Measure, Map<String, Long>> measures = new EnumMap<>(Measure.class);
         measures.put(Measure.LIVE_HEAP, liveHeap(output));
         measures.put(Measure.RESIDENT_MEMORY, residentOutsideHeap(process, output));
         measures.put(
-                Measure.THREADS, threads(names(process.resolve("task"), task -> Files.readString(task.resolve("comm"))
-                        .strip())));
-        measures.put(Measure.DESCRIPTORS, descriptors(names(process.resolve("fd"), link -> Files.readSymbolicLink(link)
-                .toString())));
+                Measure.THREADS,
+                threads(names(
+                        process.resolve("task"),
+                        task -> Files.readString(task.resolve("comm")).strip())));
+        measures.put(
+                Measure.DESCRIPTORS,
+                descriptors(names(
+                        process.resolve("fd"),
+                        link -> Files.readSymbolicLink(link).toString())));
         return measures;
     }
 
