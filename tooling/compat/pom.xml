@@ -21,6 +21,8 @@
     <!-- The harness that starts Matriarch and ZooKeeper server processes. -->
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-harness</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId><scope>test</scope></dependency>
+    <!-- Jackson 2, for the service discovery of the candidate library and of Curator. -->
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><scope>test</scope></dependency>
     <!-- For raw frames that no client library sends, and for the history checker. -->
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-wire</artifactId><scope>test</scope></dependency>

@@ -1,6 +1,5 @@
 package io.matriarch.cli;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.matriarch.admin.connection.BufferLimit;
 import io.matriarch.admin.report.LimitHints;
 import io.matriarch.cli.CommandTable.Entry;
@@ -26,6 +25,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.UnmatchedArgumentException;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
  * The root command of {@code bin/matriarch}. Exit codes: 0 success, 1 the operation or check failed, 2 invalid arguments or configuration,

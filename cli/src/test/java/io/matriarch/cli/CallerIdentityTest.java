@@ -4,8 +4,6 @@ import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.admin.connection.Credentials;
@@ -51,6 +49,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Tests what a certificate may do on each port, with separate CAs for servers and clients and no plaintext port. */
 @Timeout(240)
@@ -133,7 +133,7 @@ class CallerIdentityTest {
         TestIdentity nextCa = TestIdentity.root("next");
         start(BOTH_CAS + "ssl.enabledProtocols=" + protocol + "\nssl.quorum.enabledProtocols=" + protocol, nextCa);
         Network next = network(nextCa.issue("shop", 100));
-        assertThat(certificates(next).at("/quorum/own").asText()).isEqualTo(sha256(server));
+        assertThat(certificates(next).at("/quorum/own").asString()).isEqualTo(sha256(server));
         assertThat(certificates(next).at("/client/trusted").toString()).contains(sha256(clientCa), sha256(nextCa));
         SSLContext resuming = tls(shop);
         Map<Integer, String> requests =

@@ -2,8 +2,6 @@ package io.matriarch.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.MatriarchServer;
@@ -16,6 +14,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Commands with one name for three servers, of which the first is down. */
 @VerifyTier
@@ -64,7 +64,7 @@ class ServiceNameTest {
             JsonNode servers = new JsonMapper()
                     .readTree(run("status --json" + name).output())
                     .path("servers");
-            assertThat(servers.findValuesAsText("address"))
+            assertThat(servers.findValuesAsString("address"))
                     .containsExactly(
                             "127.0.0.11:" + CLIENT_PORT, "127.0.0.12:" + CLIENT_PORT, "127.0.0.13:" + CLIENT_PORT);
         }

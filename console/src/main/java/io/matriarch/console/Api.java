@@ -1,8 +1,5 @@
 package io.matriarch.console;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.admin.batch.BatchClient;
 import io.matriarch.admin.connection.Credentials;
 import io.matriarch.admin.journal.ElectionHistory;
@@ -45,6 +42,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.apache.zookeeper.KeeperException;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Routes requests under {@code /api/v1/}. Handlers run on worker threads and may block on the servers. */
 final class Api {
@@ -74,7 +74,7 @@ final class Api {
     private final WriteLimit limit;
     private final Writes writes;
     private final LeaderRequests leaderRequests;
-    private final JsonMapper mapper = new JsonMapper();
+    private final JsonMapper mapper = JsonMapper.builderWithJackson2Defaults().build();
 
     /**
      * Creates the API.
@@ -404,11 +404,7 @@ final class Api {
     }
 
     private void writeJson(OutputStream out, JsonNode node) {
-        try {
-            mapper.writeValue(out, node);
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot serialize the response as JSON", e);
-        }
+        mapper.writeValue(out, node);
     }
 
     /** Exposes what was written without a copy. */

@@ -2,7 +2,6 @@ package io.matriarch.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.matriarch.core.request.ZnodeConfig;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.testkit.TestEnsemble;
@@ -21,6 +20,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import tools.jackson.databind.JsonNode;
 
 /** The HTTP API on a server with Keeper's operations. */
 @Timeout(180)
@@ -72,12 +72,12 @@ class ConsoleBatchTest {
         long before = lists();
         JsonNode batched = console.get("znodes?path=/page&data=true&limit=2");
         assertThat(lists() - before).isEqualTo(2);
-        assertThat(batched.at("/znodes/1/data").asText()).isEqualTo("/w==");
+        assertThat(batched.at("/znodes/1/data").asString()).isEqualTo("/w==");
 
         client.setACL("/page/c", new ArrayList<>(List.of(new ACL(Perms.ADMIN, Ids.ANYONE_ID_UNSAFE))), -1);
         assertThat(console.get("znodes?path=/page&data=true&limit=2").toString())
                 .isEqualTo(batched.toString());
-        assertThat(console.get("znodes?path=/page").at("/znodes/2/name").asText())
+        assertThat(console.get("znodes?path=/page").at("/znodes/2/name").asString())
                 .isEqualTo("c");
     }
 
@@ -89,7 +89,7 @@ class ConsoleBatchTest {
         }
         JsonNode page = console.get("znodes?path=/big&data=true");
         assertThat(page.path("znodes").size()).isEqualTo(2);
-        assertThat(page.path("next").asText()).isEqualTo("1");
+        assertThat(page.path("next").asString()).isEqualTo("1");
     }
 
     @Test

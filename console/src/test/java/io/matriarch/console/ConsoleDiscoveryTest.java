@@ -3,7 +3,6 @@ package io.matriarch.console;
 import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.matriarch.admin.discovery.ClassicEnsemble;
 import io.matriarch.admin.report.SuggestedCommands;
 import io.matriarch.junit.VerifyTier;
@@ -19,6 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** The servers and the clients that the console finds. */
 @Timeout(60)
@@ -31,14 +31,14 @@ class ConsoleDiscoveryTest {
             assertThat(console.get("overview").path("servers")).hasSize(3);
             assertThat(console.get("znode?path=/").has("error")).isFalse();
             console.suggest(new SuggestedCommands(ensemble.address(1), List.of("--context", "/my ops"), null));
-            assertThat(console.get("overview").path("connectionOptions").asText())
+            assertThat(console.get("overview").path("connectionOptions").asString())
                     .contains(ensemble.address(3), "--context '/my ops'");
 
             ensemble.kill(1);
             JsonNode overview = await().until(
                             () -> console.get("overview"),
                             json -> !json.at("/servers/0/failure").isNull());
-            assertThat(overview.path("servers").findValuesAsText("sid")).containsExactly("1", "2", "3");
+            assertThat(overview.path("servers").findValuesAsString("sid")).containsExactly("1", "2", "3");
             assertThat(overview.at("/servers/1/failure").isNull()).isTrue();
             await("the session has moved").until(() -> console.get("znode?path=/"), root -> !root.has("error"));
         }
@@ -58,9 +58,9 @@ class ConsoleDiscoveryTest {
                     }
                     JsonNode overview = console.get("overview");
                     assertThat(overview.path("omissions").toString()).contains("--servers");
-                    assertThat(overview.path("say").asText()).doesNotContain("Healthy");
+                    assertThat(overview.path("say").asString()).doesNotContain("Healthy");
                     assertThat(overview.path("warnings").toString()).doesNotContain("--config");
-                    assertThat(console.get("members").path("say").asText()).contains("unknown");
+                    assertThat(console.get("members").path("say").asString()).contains("unknown");
                 }
             }
         }
@@ -98,7 +98,7 @@ class ConsoleDiscoveryTest {
                 RunningConsole console = new RunningConsole(ensemble.connectString(), null, false)) {
             JsonNode omissions = console.get("sessions").path("omissions");
             assertThat(omissions).hasSize(1);
-            assertThat(omissions.get(0).asText()).contains("dump");
+            assertThat(omissions.get(0).asString()).contains("dump");
         }
     }
 
@@ -111,7 +111,7 @@ class ConsoleDiscoveryTest {
                 client.create("/backup-", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL);
                 client.create("/jobs", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
                 client.create("/jobs/c-", null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL_SEQUENTIAL);
-                assertThat(console.get("candidates").at("/elections/0/path").asText())
+                assertThat(console.get("candidates").at("/elections/0/path").asString())
                         .isEqualTo("/jobs");
             } finally {
                 client.close();
@@ -139,8 +139,8 @@ class ConsoleDiscoveryTest {
             try {
                 client.exists("/", false);
                 JsonNode list = console.get("sessions");
-                assertThat(list.path("sessions").findValuesAsText("console")).containsExactly("false", "true");
-                assertThat(list.at("/sessions/0/session").asText()).isEqualTo(Hex.of(client.getSessionId()));
+                assertThat(list.path("sessions").findValuesAsString("console")).containsExactly("false", "true");
+                assertThat(list.at("/sessions/0/session").asString()).isEqualTo(Hex.of(client.getSessionId()));
                 assertThat(list.path("consoleSessions").asInt()).isEqualTo(1);
             } finally {
                 client.close();

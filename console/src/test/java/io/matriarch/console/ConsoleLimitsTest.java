@@ -2,7 +2,6 @@ package io.matriarch.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.testkit.TestEnsemble;
 import java.net.InetAddress;
@@ -18,6 +17,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import tools.jackson.databind.JsonNode;
 
 /** Checks the limits on requests and responses of a console that runs outside the servers. */
 @Timeout(60)
@@ -81,6 +81,23 @@ class ConsoleLimitsTest {
     }
 
     @Test
+    void nullPermissionsGet400() throws Exception {
+        HttpResponse<String> response = console.send(
+                "PUT",
+                "/api/v1/acl?path=/absent&version=-1",
+                "[{\"scheme\":\"world\",\"id\":\"anyone\",\"perms\":null}]");
+        assertThat(response.statusCode()).isEqualTo(400);
+        assertThat(response.body()).contains("perms");
+    }
+
+    @Test
+    void anInvalidEncodingGets400() throws Exception {
+        HttpResponse<String> response = console.send("POST", "/api/v1/multi", "\0\0[\0");
+        assertThat(response.statusCode()).isEqualTo(400);
+        assertThat(response.body()).contains("invalid encoding");
+    }
+
+    @Test
     void malformedListsGet400() throws Exception {
         for (String body : List.of(
                 "",
@@ -109,7 +126,7 @@ class ConsoleLimitsTest {
         while (after != null) {
             JsonNode page = console.get("znodes?path=/big&data=true&after=" + after);
             pageSizes.add(page.path("znodes").size());
-            after = page.path("next").textValue();
+            after = page.path("next").stringValue(null);
         }
         assertThat(pageSizes).containsExactly(2, 2, 1);
         JsonNode election = console.get("candidates?path=/big");

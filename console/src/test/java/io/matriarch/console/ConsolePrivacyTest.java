@@ -2,7 +2,6 @@ package io.matriarch.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.testkit.TestEnsemble;
 import io.matriarch.wire.text.Hex;
@@ -16,6 +15,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import tools.jackson.databind.JsonNode;
 
 /** Four-letter words ignore ACLs, so the console must apply them to the paths that it passes on. */
 @Timeout(60)
@@ -59,14 +59,16 @@ class ConsolePrivacyTest {
     @Test
     void sessionsListOnlyReadablePaths() throws Exception {
         JsonNode anonymous = console.get(session).at("/sessions/0");
-        assertThat(anonymous.path("ephemerals")).map(JsonNode::asText).containsExactly(SECOND);
-        assertThat(anonymous.path("watches")).map(JsonNode::asText).containsExactlyInAnyOrder("/jobs", "/absent/child");
+        assertThat(anonymous.path("ephemerals")).map(JsonNode::asString).containsExactly(SECOND);
+        assertThat(anonymous.path("watches"))
+                .map(JsonNode::asString)
+                .containsExactlyInAnyOrder("/jobs", "/absent/child");
         assertThat(anonymous.path("ephemeralCount").asInt()).isEqualTo(3);
         assertThat(anonymous.path("hiddenEphemerals").asInt()).isEqualTo(2);
         assertThat(anonymous.path("hiddenWatches").asInt()).isEqualTo(2);
 
         JsonNode owner = console.get(session, ANN).at("/sessions/0");
-        assertThat(owner.path("ephemerals")).map(JsonNode::asText).containsExactlyInAnyOrder(FIRST, SECOND, NESTED);
+        assertThat(owner.path("ephemerals")).map(JsonNode::asString).containsExactlyInAnyOrder(FIRST, SECOND, NESTED);
         assertThat(owner.path("watches")).hasSize(4);
     }
 
@@ -94,17 +96,19 @@ class ConsolePrivacyTest {
             assertThat(events.next()).contains("\"leader\":null", "NOAUTH");
         }
         assertThat(console.get("candidates").path("elections")).hasToString("[]");
-        assertThat(console.get("leader?path=/jobs", ANN).path("path").asText()).isEqualTo(FIRST);
+        assertThat(console.get("leader?path=/jobs", ANN).path("path").asString())
+                .isEqualTo(FIRST);
     }
 
     @Test
     void matchesAreListedFirst() throws Exception {
         for (String path : List.of(FIRST, SECOND, NESTED)) {
             assertThat(console.get("sessions?ephemerals=1&find=" + path, ANN).at("/sessions/0/ephemerals"))
-                    .map(JsonNode::asText)
+                    .map(JsonNode::asString)
                     .containsExactly(path);
         }
-        assertThat(console.get("sessions?ephemerals=0").path("error").asText()).isEqualTo("BAD_REQUEST");
+        assertThat(console.get("sessions?ephemerals=0").path("error").asString())
+                .isEqualTo("BAD_REQUEST");
     }
 
     @Test
@@ -123,15 +127,15 @@ class ConsolePrivacyTest {
                 client.exists("/jobs", false);
                 client.exists(NESTED, false);
             }
-        } while (!load.get().path("paths").findValuesAsText("name").contains(path));
+        } while (!load.get().path("paths").findValuesAsString("name").contains(path));
         return load.get();
     }
 
     @Test
     void unreadableChildrenAreMarked() throws Exception {
-        assertThat(console.get("znodes?path=/jobs").path("znodes").findValuesAsText("readable"))
+        assertThat(console.get("znodes?path=/jobs").path("znodes").findValuesAsString("readable"))
                 .containsExactly("true", "false");
-        assertThat(console.get("znodes?path=/jobs", ANN).path("znodes").findValuesAsText("readable"))
+        assertThat(console.get("znodes?path=/jobs", ANN).path("znodes").findValuesAsString("readable"))
                 .containsExactly("true", "true");
     }
 }

@@ -2,7 +2,6 @@ package io.matriarch.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.AdminSettings;
 import io.matriarch.testkit.TestEnsemble;
@@ -25,6 +24,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import tools.jackson.databind.JsonNode;
 
 /** The console over real sockets, with real servers behind it. */
 @Timeout(60)
@@ -80,30 +80,31 @@ class ConsoleTest {
     void theOverviewNamesTheLeader() throws Exception {
         JsonNode overview = console.get("overview");
         assertThat(overview.path("leader").asLong()).isEqualTo(ensemble.leader().sid());
-        assertThat(overview.path("means").asText()).contains("one of three voters");
+        assertThat(overview.path("means").asString()).contains("one of three voters");
     }
 
     @Test
     void childrenComeInPagesAndCanBeFound() throws Exception {
         JsonNode first = console.get("znodes?path=/many&limit=3&data=true");
         assertThat(first.path("total").asInt()).isEqualTo(4);
-        assertThat(first.path("znodes").get(0).path("data").asText()).isEqualTo("data of <img src=x onerror=alert(1)>");
-        assertThat(first.path("next").asText()).isEqualTo("b");
+        assertThat(first.path("znodes").get(0).path("data").asString())
+                .isEqualTo("data of <img src=x onerror=alert(1)>");
+        assertThat(first.path("next").asString()).isEqualTo("b");
         JsonNode second = console.get("znodes?path=/many&limit=3&after=b");
-        assertThat(second.path("znodes").findValuesAsText("name")).containsExactly("c");
+        assertThat(second.path("znodes").findValuesAsString("name")).containsExactly("c");
         assertThat(second.path("next").isNull()).isTrue();
         assertThat(console.get("znodes?path=/many&find=IMG").path("znodes")).hasSize(1);
     }
 
     @Test
     void theLeaderOfAPathIsItsFirstCandidate() throws Exception {
-        assertThat(console.get("leader?path=/jobs").path("data").asText()).isEqualTo("first");
+        assertThat(console.get("leader?path=/jobs").path("data").asString()).isEqualTo("first");
         assertThat(console.send("GET", "/api/v1/leader?path=/jobs&raw=true", "").body())
                 .isEqualTo("first");
         assertThat(console.send("GET", "/api/v1/leader?path=/many", "").statusCode())
                 .isEqualTo(404);
         JsonNode elections = console.get("candidates").path("elections");
-        assertThat(elections.findValuesAsText("candidates")).containsExactly("2");
+        assertThat(elections.findValuesAsString("candidates")).containsExactly("2");
     }
 
     @Test
@@ -114,17 +115,17 @@ class ConsoleTest {
                 new byte[] {(byte) 0xff},
                 new ArrayList<>(List.of(new ACL(Perms.ALL, ann))),
                 CreateMode.PERSISTENT);
-        assertThat(console.get("znode?path=/private").path("error").asText()).isEqualTo("NOAUTH");
+        assertThat(console.get("znode?path=/private").path("error").asString()).isEqualTo("NOAUTH");
         JsonNode shown = console.get("znode?path=/private", Api.CREDENTIALS, "digest:ann:secret");
-        assertThat(shown.path("encoding").asText()).isEqualTo("base64");
-        assertThat(console.get("znode?path=/private").path("error").asText()).isEqualTo("NOAUTH");
+        assertThat(shown.path("encoding").asString()).isEqualTo("base64");
+        assertThat(console.get("znode?path=/private").path("error").asString()).isEqualTo("NOAUTH");
     }
 
     @Test
     void invalidRequest_isRejectedWithTheReason() throws Exception {
-        assertThat(console.get("znode?path=/nothing").path("error").asText()).isEqualTo("NONODE");
-        assertThat(console.get("znode?path=jobs/").path("message").asText()).startsWith("path: ");
-        assertThat(console.get("nothing").path("error").asText()).isEqualTo("NOTHING_HERE");
+        assertThat(console.get("znode?path=/nothing").path("error").asString()).isEqualTo("NONODE");
+        assertThat(console.get("znode?path=jobs/").path("message").asString()).startsWith("path: ");
+        assertThat(console.get("nothing").path("error").asString()).isEqualTo("NOTHING_HERE");
     }
 
     @Test
@@ -219,7 +220,7 @@ class ConsoleTest {
         assertThat(console.send("PUT", znode + "&version=0", "two").body()).contains("\"version\":1");
         assertThat(console.send("PUT", znode + "&version=0", "three").statusCode())
                 .isEqualTo(409);
-        assertThat(console.get("znode?path=/written").path("data").asText()).isEqualTo("two");
+        assertThat(console.get("znode?path=/written").path("data").asString()).isEqualTo("two");
         String both = """
             [{"op":"check","path":"/written","version":1},{"op":"create","path":"/written/a","data":"x"},
              {"op":"create","path":"/written/a/b"}]\
@@ -285,10 +286,10 @@ class ConsoleTest {
         String query = "playground?servers=5&seed=3&happenings=kill-5-3000";
         JsonNode played = console.get(query);
         assertThat(played.path("complete").asBoolean()).isTrue();
-        assertThat(played.path("elections").get(0).path("say").asText())
+        assertThat(played.path("elections").get(0).path("say").asString())
                 .isEqualTo("Server 4 leads because server 5 was killed.");
         assertThat(console.get(query)).isEqualTo(played);
-        assertThat(console.get("playground?happenings=kill-6-1").path("error").asText())
+        assertThat(console.get("playground?happenings=kill-6-1").path("error").asString())
                 .isEqualTo("BAD_REQUEST");
     }
 
@@ -301,6 +302,6 @@ class ConsoleTest {
         assertThat(writes.path("gapMillis").asInt()).isBetween(100, 3000);
         assertThat(writes.path("per100Millis").get(31).asInt()).isZero();
         assertThat(writes.path("per100Millis").get(79).asInt()).isPositive();
-        assertThat(console.get(query + "&clients=6").path("error").asText()).isEqualTo("BAD_REQUEST");
+        assertThat(console.get(query + "&clients=6").path("error").asString()).isEqualTo("BAD_REQUEST");
     }
 }

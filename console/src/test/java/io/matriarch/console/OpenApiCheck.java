@@ -1,12 +1,11 @@
 package io.matriarch.console;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.StreamSupport;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Compares answers with an OpenAPI file: as much of its schemas as ours use. */
 final class OpenApiCheck {
@@ -25,9 +24,9 @@ final class OpenApiCheck {
                 String query = path.getKey();
                 String separator = "?";
                 for (JsonNode parameter : get.path("parameters")) {
-                    String name = parameter.path("name").asText();
-                    String example = parameter.path("example").asText();
-                    if (parameter.path("in").asText().equals("path")) {
+                    String name = parameter.path("name").asString();
+                    String example = parameter.path("example").asString();
+                    if (parameter.path("in").asString().equals("path")) {
                         query = query.replace("{" + name + "}", example);
                     } else if (parameter.has("example")) {
                         query += separator + name + "=" + RunningConsole.encoded(example);
@@ -41,7 +40,7 @@ final class OpenApiCheck {
     }
 
     /** Lists the differences between {@code answer} and the schema for the path of {@code query}. */
-    List<String> problemsOf(String query, String answer) throws JsonProcessingException {
+    List<String> problemsOf(String query, String answer) {
         String asked = query.replaceFirst("\\?.*", "");
         for (Map.Entry<String, JsonNode> path : description.path("paths").properties()) {
             if (asked.matches(path.getKey().replaceAll("\\{\\w+}", "[^/]+"))) {
@@ -56,7 +55,7 @@ final class OpenApiCheck {
 
     private List<String> problems(String where, JsonNode schema, JsonNode value) {
         if (schema.has("$ref")) {
-            return problems(where, description.at(schema.path("$ref").asText().substring(1)), value);
+            return problems(where, description.at(schema.path("$ref").asString().substring(1)), value);
         } else if (schema.has("anyOf")) {
             List<String> problems = List.of();
             for (JsonNode one : schema.path("anyOf")) {
@@ -75,7 +74,7 @@ final class OpenApiCheck {
         }
         if (value.isObject()) {
             schema.path("required").forEach(name -> {
-                if (!value.has(name.asText())) {
+                if (!value.has(name.asString())) {
                     problems.add(where + " has no " + name);
                 }
             });
@@ -94,8 +93,8 @@ final class OpenApiCheck {
         if (type.isArray()) {
             return StreamSupport.stream(type.spliterator(), false).anyMatch(one -> hasType(one, value));
         }
-        return switch (type.asText()) {
-            case "string" -> value.isTextual();
+        return switch (type.asString()) {
+            case "string" -> value.isString();
             case "integer" -> value.isIntegralNumber();
             case "number" -> value.isNumber();
             case "boolean" -> value.isBoolean();

@@ -1,7 +1,5 @@
 package io.matriarch.console;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.admin.connection.Network;
@@ -18,6 +16,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** A console on a port of its own, with an HTTP client. */
 final class RunningConsole implements AutoCloseable {

@@ -3,8 +3,6 @@ package io.matriarch.console;
 import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.AdminSettings;
 import io.matriarch.server.config.ServerConfig;
@@ -44,6 +42,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Tests the features that need a server's admin port: reading the log and closing sessions. */
 @Timeout(180)
@@ -170,12 +170,12 @@ class ServerConsoleTest {
                 changes.add(String.join(
                                 " ",
                                 Stream.of(fields)
-                                        .map(field -> change.at("/" + field).asText(""))
+                                        .map(field -> change.at("/" + field).asString(""))
                                         .toList())
                         .strip());
             }
             page.path("gaps").forEach(gap -> changes.add("gap"));
-            until = page.hasNonNull("older") ? "&until=" + page.path("older").asText() : null;
+            until = page.hasNonNull("older") ? "&until=" + page.path("older").asString() : null;
         }
         return changes;
     }
@@ -249,7 +249,7 @@ class ServerConsoleTest {
         long replaced = client.exists("/a", false).getCzxid();
 
         String body = pastData("/a", open).body();
-        assertThat(mapper.readTree(body).path("data").asText()).isEqualTo("1");
+        assertThat(mapper.readTree(body).path("data").asString()).isEqualTo("1");
         assertThat(new OpenApiCheck(mapper.readTree(send("GET", "openapi.json").body()))
                         .problemsOf("/history/data", body))
                 .isEmpty();
@@ -553,10 +553,10 @@ class ServerConsoleTest {
             JsonNode reported = mapper.readTree(send("GET", "sessions?watches=true&find=" + Hex.of(near.getSessionId()))
                     .body());
             assertThat(reported.path("mayEnd").asBoolean()).isTrue();
-            assertThat(reported.at("/sessions/0/ephemerals/0").asText())
+            assertThat(reported.at("/sessions/0/ephemerals/0").asString())
                     .as(reported.toString())
                     .isEqualTo("/near");
-            assertThat(reported.at("/sessions/0/watches/0").asText()).isEqualTo("/watched");
+            assertThat(reported.at("/sessions/0/watches/0").asString()).isEqualTo("/watched");
             other.create("/its", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
             String session = Hex.of(other.getSessionId());
             assertThat(send("DELETE", "sessions?session=0x1").statusCode()).isEqualTo(404);

@@ -3,8 +3,6 @@ package io.matriarch.dist;
 import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.matriarch.dist.Installation.Answer;
 import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.harness.process.ChildProcess;
@@ -27,6 +25,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Swaps generated installations with the commands that {@code adopt} prints. Each has one defect at first, which must block the migration.
@@ -181,10 +181,10 @@ class AdoptionMatrix {
 
     private static void runStep(GeneratedInstallation server, JsonNode steps, String start) {
         JsonNode step = steps.findParents("what").stream()
-                .filter(each -> each.get("what").asText().startsWith(start))
+                .filter(each -> each.get("what").asString().startsWith(start))
                 .findFirst()
                 .orElseThrow();
-        server.asUser(ProcessCommand.shell(step.get("command").asText()))
+        server.asUser(ProcessCommand.shell(step.get("command").asString()))
                 .run(BOUND)
                 .checked();
     }

@@ -2,8 +2,6 @@ package io.matriarch.dist;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.harness.process.ChildProcess;
 import io.matriarch.harness.process.ProcessResult;
@@ -13,6 +11,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Runs the {@code app} commands against ensembles from {@code init}, also with old copies of the directory and after a restore. */
 @EnabledOnOs(OS.LINUX)
@@ -40,7 +40,7 @@ class ApplicationsMatrix extends LocalDeployment {
                 .readTree(run("matriarch app list --json"))
                 .path("apps")
                 .valueStream()
-                .filter(app -> app.path("name").asText().equals(name))
+                .filter(app -> app.path("name").asString().equals(name))
                 .findFirst()
                 .orElseThrow();
     }

@@ -1,12 +1,12 @@
 package io.matriarch.admin.connection;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
 
 /** Deserializes a JSON line written by a Matriarch server into a record, matching fields by name. */
 public final class JsonRecord {
@@ -46,13 +46,13 @@ public final class JsonRecord {
             long number = number(node);
             return type == long.class ? (Object) number : type == int.class ? (int) number : new ServerId(number);
         } else if (type == boolean.class) {
-            return node.booleanValue();
+            return node.booleanValue(false);
         } else if (type == String.class) {
-            return node.asText();
+            return node.asString("");
         } else if (type == Zxid.class) {
-            return zxid(node.asText());
+            return zxid(node.asString(""));
         } else if (type.isEnum()) {
-            return constant(type, node.asText());
+            return constant(type, node.asString(""));
         } else if (type == List.class) {
             List<ServerId> servers = new ArrayList<>();
             node.forEach(one -> servers.add(new ServerId(number(one))));

@@ -1,8 +1,5 @@
 package io.matriarch.admin.discovery;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.FourLetterWord;
 import io.matriarch.admin.connection.JsonRecord;
@@ -30,6 +27,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Queries one server. Tries {@code peer}, which only Matriarch supports, and falls back to {@code srvr}, {@code mntr} and {@code conf}. */
 final class ServerQuery {
@@ -37,7 +37,7 @@ final class ServerQuery {
     private static final Map<String, PeerState> MODES =
             Map.of("leader", PeerState.LEADING, "follower", PeerState.FOLLOWING, "observer", PeerState.OBSERVING);
 
-    private final JsonMapper mapper = new JsonMapper();
+    private final JsonMapper mapper = JsonMapper.builderWithJackson2Defaults().build();
     private final Network network;
 
     /** The parts of the response to {@code peer} that are not in {@link PeerAnswer}. */
@@ -157,33 +157,33 @@ final class ServerQuery {
         long tookMicros = (System.nanoTime() - beganNanos) / 1000;
         try {
             JsonNode fields = mapper.readTree(answer);
-            fields.path("warnings").forEach(warning -> details.warnings.add(warning.asText()));
+            fields.path("warnings").forEach(warning -> details.warnings.add(warning.asString("")));
             fields.path("overload").forEach(count -> addOverload(count.toString(), details));
-            fields.path("lagging").forEach(sid -> details.lagging.add(sid.asLong()));
-            fields.path("advisories").forEach(text -> details.advisories.add(text.asText()));
+            fields.path("lagging").forEach(sid -> details.lagging.add(sid.asLong(0)));
+            fields.path("advisories").forEach(text -> details.advisories.add(text.asString("")));
             List<String> secrets = new ArrayList<>();
-            fields.path("sessionSecrets").forEach(secret -> secrets.add(secret.asText()));
+            fields.path("sessionSecrets").forEach(secret -> secrets.add(secret.asString("")));
             details.protection = secrets.isEmpty()
                     ? null
-                    : new ServerReport.Protection(fields.path("isolation").asBoolean(), secrets);
+                    : new ServerReport.Protection(fields.path("isolation").asBoolean(false), secrets);
             PeerAnswer standing = (PeerAnswer) JsonRecord.of(PeerAnswer.class, fields);
             long hereMicros = System.currentTimeMillis() * 1000 - tookMicros / 2;
             for (String name : List.of("znodes", "treeHeapBytes", "treeLimitBytes")) {
-                details.sizes.put(name, fields.path(name).asText());
+                details.sizes.put(name, fields.path(name).asString(""));
             }
             // An older release has the sizes only in its metrics. The leader's are sufficient.
             boolean needsMetrics = !fields.has("znodes") && standing.state() == PeerState.LEADING;
             return toReport(
                     address,
                     standing,
-                    fields.path("atMicros").asLong() - hereMicros,
+                    fields.path("atMicros").asLong(0) - hereMicros,
                     tookMicros / 2 + 1000,
                     details,
                     keeper(fields),
                     needsMetrics
                             ? tree(queryFields(address, "srvr", ": "), queryFields(address, "mntr", "\t"))
                             : tree(details.sizes));
-        } catch (JsonProcessingException | IllegalArgumentException e) {
+        } catch (JacksonException | IllegalArgumentException e) {
             answer.lines()
                     .filter(line -> line.startsWith(WARNING_PREFIX))
                     .forEach(line -> details.warnings.add(line.substring(WARNING_PREFIX.length())));
@@ -204,19 +204,19 @@ final class ServerQuery {
     private void addOverload(String json, Details details) {
         try {
             details.overload.add((OverloadCount) JsonRecord.of(OverloadCount.class, mapper.readTree(json)));
-        } catch (JsonProcessingException | IllegalArgumentException e) {
+        } catch (JacksonException | IllegalArgumentException e) {
             // The server runs another release. The rest of its response is still valid.
         }
     }
 
     private static ServerReport.@Nullable Keeper keeper(JsonNode fields) {
         List<String> flags = new ArrayList<>();
-        fields.path("keeperFlags").forEach(flag -> flags.add(flag.asText()));
+        fields.path("keeperFlags").forEach(flag -> flags.add(flag.asString("")));
         return fields.has("keeperEnabled")
                 ? new ServerReport.Keeper(
-                        fields.path("keeperEnabled").asBoolean(),
+                        fields.path("keeperEnabled").asBoolean(false),
                         flags,
-                        fields.path("keeperReason").asText())
+                        fields.path("keeperReason").asString(""))
                 : null;
     }
 

@@ -1,8 +1,5 @@
 package io.matriarch.admin.http;
 
-import com.fasterxml.jackson.core.JacksonException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.Credentials;
 import io.matriarch.admin.connection.Network;
@@ -29,6 +26,9 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import javax.net.ssl.HttpsURLConnection;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Sends commands to the admin port of one server. */
 public final class AdminClient {
@@ -69,7 +69,7 @@ public final class AdminClient {
         @Override
         public String toString() {
             return "HTTP " + status
-                    + (fields.hasNonNull("error") ? ": " + fields.path("error").asText() : "");
+                    + (fields.hasNonNull("error") ? ": " + fields.path("error").asString("") : "");
         }
     }
 
@@ -313,7 +313,11 @@ public final class AdminClient {
         try (InputStream body = status < HttpURLConnection.HTTP_BAD_REQUEST
                 ? connection.getInputStream()
                 : connection.getErrorStream()) {
-            return new Reply(status, new JsonMapper().readTree(body == null ? new byte[0] : body.readNBytes(maxBytes)));
+            return new Reply(
+                    status,
+                    JsonMapper.builderWithJackson2Defaults()
+                            .build()
+                            .readTree(body == null ? new byte[0] : body.readNBytes(maxBytes)));
         } catch (JacksonException e) {
             return new Reply(status, new JsonMapper().createObjectNode());
         }

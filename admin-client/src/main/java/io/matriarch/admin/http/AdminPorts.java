@@ -1,6 +1,5 @@
 package io.matriarch.admin.http;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.admin.connection.FourLetterWord;
@@ -11,6 +10,8 @@ import java.net.URISyntaxException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Finds the admin ports of running Matriarch servers through their client ports. */
 public final class AdminPorts {
@@ -41,10 +42,11 @@ public final class AdminPorts {
 
     private static Optional<AdminUrl> query(Network network, Address server) {
         try {
-            URI own = new URI(new JsonMapper()
+            URI own = new URI(JsonMapper.builderWithJackson2Defaults()
+                    .build()
                     .readTree(FourLetterWord.send(network, server, "peer"))
                     .path("adminUrl")
-                    .asText());
+                    .asString(""));
             String host = own.getHost();
             if (host == null) {
                 return Optional.empty();
@@ -64,7 +66,7 @@ public final class AdminPorts {
                                             null),
                                     server.selected())
                             : new AdminUrl(own, null));
-        } catch (IOException | URISyntaxException e) {
+        } catch (IOException | JacksonException | URISyntaxException e) {
             return Optional.empty();
         }
     }

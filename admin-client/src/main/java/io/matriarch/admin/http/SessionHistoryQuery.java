@@ -3,7 +3,6 @@ package io.matriarch.admin.http;
 import static io.matriarch.admin.http.SessionRecordQuery.fields;
 import static io.matriarch.admin.http.SessionRecordQuery.hex;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.admin.connection.Network;
 import io.matriarch.server.history.SessionEvent;
@@ -15,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** Queries the admin port of a running server about one session. Exceptions have a message for the operator. */
 public final class SessionHistoryQuery {
@@ -41,17 +41,17 @@ public final class SessionHistoryQuery {
         List<SessionEvent> events = new ArrayList<>();
         for (JsonNode each : page.path("events")) {
             for (SessionEvent.Kind kind : SessionEvent.Kind.values()) {
-                if (kind.name().equalsIgnoreCase(each.path("kind").asText())) {
+                if (kind.name().equalsIgnoreCase(each.path("kind").asString(""))) {
                     events.add(new SessionEvent(
                             kind,
-                            each.path("time").asLong(),
-                            each.path("server").asLong(),
-                            each.path("client").asText(),
-                            each.path("connection").asText()));
+                            each.path("time").asLong(0),
+                            each.path("server").asLong(0),
+                            each.path("client").asString(""),
+                            each.path("connection").asString("")));
                 }
             }
         }
-        return new Recent(page.path("has_quorum").asBoolean(), events);
+        return new Recent(page.path("has_quorum").asBoolean(false), events);
     }
 
     /** Has the server search its transaction log. */
@@ -60,30 +60,30 @@ public final class SessionHistoryQuery {
         List<SessionHistory.Ephemeral> ephemerals = new ArrayList<>();
         for (JsonNode each : page.path("ephemerals")) {
             ephemerals.add(new SessionHistory.Ephemeral(
-                    each.path("path").asText(), each.path("position").asInt(), hex(each, "next_session")));
+                    each.path("path").asString(""), each.path("position").asInt(0), hex(each, "next_session")));
         }
         return new SessionHistory(
                 Stream.of(SessionHistory.State.values())
                         .filter(state ->
-                                state.name().equalsIgnoreCase(page.path("state").asText()))
+                                state.name().equalsIgnoreCase(page.path("state").asString("")))
                         .findFirst()
                         .orElse(SessionHistory.State.UNKNOWN),
                 mark(page, "opened"),
                 mark(page, "last_write"),
                 mark(page, "ended"),
-                page.path("timeout").asInt(),
+                page.path("timeout").asInt(0),
                 page.has("ephemerals") ? ephemerals : null,
-                page.path("hidden_entries").asInt(),
+                page.path("hidden_entries").asInt(0),
                 new Zxid(hex(page, "searched_from")),
                 new Zxid(hex(page, "searched_to")),
-                page.path("limitation").asText());
+                page.path("limitation").asString(""));
     }
 
     private static SessionHistory.@Nullable Mark mark(JsonNode page, String name) throws IOException {
         return page.has(name + "_zxid")
                 ? new SessionHistory.Mark(
                         new Zxid(hex(page, name + "_zxid")),
-                        page.path(name + "_time").asLong())
+                        page.path(name + "_time").asLong(0))
                 : null;
     }
 
@@ -91,8 +91,8 @@ public final class SessionHistoryQuery {
     public @Nullable String connection() throws IOException {
         JsonNode page = fields(() -> admin.getAsCaller("connections"), "connections", UNSUPPORTED);
         return page.findParents("session_id").stream()
-                .filter(connection -> connection.path("session_id").asLong() == session)
-                .map(connection -> connection.path("remote_socket_address").asText())
+                .filter(connection -> connection.path("session_id").asLong(0) == session)
+                .map(connection -> connection.path("remote_socket_address").asString(""))
                 .findFirst()
                 .orElse(null);
     }

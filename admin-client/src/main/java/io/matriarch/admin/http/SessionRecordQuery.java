@@ -1,6 +1,5 @@
 package io.matriarch.admin.http;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.admin.connection.Network;
 import io.matriarch.server.history.SessionClient;
@@ -14,6 +13,7 @@ import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import tools.jackson.databind.JsonNode;
 
 /** Reads the session record of a running server through its admin port. */
 public final class SessionRecordQuery {
@@ -37,13 +37,13 @@ public final class SessionRecordQuery {
             JsonNode page = fields(() -> admin.sessionRecord(from), "entries", "this server keeps no session record");
             for (JsonNode entry : page.path("entries")) {
                 List<String> users = new ArrayList<>();
-                entry.path("users").forEach(user -> users.add(user.asText()));
+                entry.path("users").forEach(user -> users.add(user.asString("")));
                 entries.accept(new SessionClient(
                         hex(entry, "session_id"),
                         new Zxid(hex(entry, "after_zxid")),
-                        entry.path("cxid").asInt(),
-                        entry.path("time").asLong(),
-                        entry.path("address").asText(),
+                        entry.path("cxid").asInt(0),
+                        entry.path("time").asLong(0),
+                        entry.path("address").asString(""),
                         users));
             }
             if (!page.has("next") || Long.compareUnsigned(hex(page, "next"), from) <= 0) {
@@ -74,7 +74,7 @@ public final class SessionRecordQuery {
             throw new IOException("not authorized (HTTP " + status
                     + "). Pass an administrator's credentials with --auth digest:FILE. " + AdminClient.IDENTITIES);
         } else if (page.hasNonNull("error")) {
-            String error = page.path("error").asText();
+            String error = page.path("error").asString("");
             throw new IOException(error.startsWith("Unknown command") ? unsupported : error);
         } else if (!page.hasNonNull(expected)) {
             throw new IOException(
@@ -84,7 +84,7 @@ public final class SessionRecordQuery {
     }
 
     static long hex(JsonNode node, String field) throws IOException {
-        String text = node.path(field).asText();
+        String text = node.path(field).asString("");
         if (!text.matches("0x[0-9a-f]{1,16}")) {
             throw new IOException("the response has an invalid " + field + " '" + text + "'");
         }

@@ -1,12 +1,12 @@
 package io.matriarch.admin.journal;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.wire.election.PeerState;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Adds the data for the console's election diagram to a JSON object: each server's states over time, and the votes exchanged. */
 final class DiagramJson {

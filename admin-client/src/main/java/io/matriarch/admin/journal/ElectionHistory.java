@@ -1,8 +1,5 @@
 package io.matriarch.admin.journal;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -10,6 +7,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The history of all elections in a set of journals, as JSON for the console. */
 public final class ElectionHistory {
@@ -21,7 +21,7 @@ public final class ElectionHistory {
     private final List<Election> epochs;
 
     private final List<Election> elections;
-    private final JsonMapper mapper = new JsonMapper();
+    private final JsonMapper mapper = JsonMapper.builderWithJackson2Defaults().build();
     private final ExplainJson explanation = new ExplainJson();
 
     private ElectionHistory(Collection<String> answers) {

@@ -1,18 +1,16 @@
 package io.matriarch.admin.journal;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.core.port.TraceEvent;
-import java.io.UncheckedIOException;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Formats an election as one JSON object. Times are Unix time in microseconds, on the aligned clock. Zxids are hexadecimal strings, because
  * many JSON parsers do not support 64-bit integers.
  */
 public final class ExplainJson {
-    private final JsonMapper mapper = new JsonMapper();
+    private final JsonMapper mapper = JsonMapper.builderWithJackson2Defaults().build();
 
     public String of(Election election) {
         return text(node(election));
@@ -98,10 +96,6 @@ public final class ExplainJson {
     }
 
     private String text(ObjectNode node) {
-        try {
-            return mapper.writeValueAsString(node);
-        } catch (JsonProcessingException e) {
-            throw new UncheckedIOException("cannot write the election as JSON", e);
-        }
+        return mapper.writeValueAsString(node);
     }
 }

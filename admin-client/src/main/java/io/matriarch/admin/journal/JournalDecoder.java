@@ -1,8 +1,5 @@
 package io.matriarch.admin.journal;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.matriarch.admin.connection.JsonRecord;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.server.journal.JournalEntry;
@@ -10,12 +7,15 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Decodes one journal line into its event record, matching JSON fields to record components by name. */
 final class JournalDecoder {
     private static final Map<String, Class<?>> KINDS = kinds();
 
-    private final JsonMapper mapper = new JsonMapper();
+    private final JsonMapper mapper = JsonMapper.builderWithJackson2Defaults().build();
 
     /** A well-formed entry of a known kind. */
     record Decoded(long atMicros, Record event) {}
@@ -43,12 +43,12 @@ final class JournalDecoder {
     Decoded decode(String line) {
         try {
             JsonNode fields = mapper.readTree(line);
-            Class<?> kind = KINDS.get(fields.path("kind").asText());
+            Class<?> kind = KINDS.get(fields.path("kind").asString(""));
             JsonNode at = fields.path("atMicros");
             return kind == null || !at.canConvertToLong()
                     ? null
                     : new Decoded(at.longValue(), JsonRecord.of(kind, fields));
-        } catch (JsonProcessingException | IllegalArgumentException e) {
+        } catch (JacksonException | IllegalArgumentException e) {
             return null;
         }
     }

@@ -1,6 +1,5 @@
 package io.matriarch.admin.leader;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.candidate.internal.znode.ProcessIdentity;
 import io.matriarch.candidate.internal.znode.SequenceNumber;
 import io.matriarch.candidate.internal.znode.ZnodeNaming;
@@ -9,6 +8,7 @@ import io.matriarch.wire.ZnodePath;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.apache.zookeeper.data.Stat;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The znode of one candidate. */
 public record CandidateZnode(String path, Bytes data, Stat stat) {

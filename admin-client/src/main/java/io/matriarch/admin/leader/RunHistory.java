@@ -1,6 +1,5 @@
 package io.matriarch.admin.leader;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.matriarch.candidate.JobRun;
 import io.matriarch.candidate.internal.job.JobRuns;
 import io.matriarch.candidate.internal.job.SilentRun;
@@ -19,6 +18,7 @@ import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ArrayNode;
 
 /**
  * The recorded runs of a job.

@@ -1,8 +1,5 @@
 package io.matriarch.admin.load;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.server.internal.load.LoadReport;
 import io.matriarch.server.internal.load.Usage.Measure;
 import java.util.ArrayList;
@@ -12,6 +9,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The combined load reports of an ensemble's servers. Safe to read from several threads once it is complete. */
 public final class EnsembleLoad {

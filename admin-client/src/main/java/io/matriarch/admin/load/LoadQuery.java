@@ -1,8 +1,5 @@
 package io.matriarch.admin.load;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.FourLetterWord;
 import io.matriarch.admin.connection.Network;
@@ -14,13 +11,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Measures the load of several servers at the same time, with the four-letter word {@code busy}. */
 public final class LoadQuery {
     /** A server responds after it has measured for this long. */
     private static final int MEASUREMENT_MILLIS = 1000;
 
-    private final JsonMapper mapper = JsonMapper.builder()
+    private final JsonMapper mapper = JsonMapper.builderWithJackson2Defaults()
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
             .build();
@@ -63,10 +63,10 @@ public final class LoadQuery {
             String response = FourLetterWord.send(network, server, "busy");
             try {
                 reports.add(mapper.readValue(response, LoadReport.class));
-                if (mapper.readTree(response).path("restricted").asBoolean()) {
+                if (mapper.readTree(response).path("restricted").asBoolean(false)) {
                     onRestricted.run();
                 }
-            } catch (JsonProcessingException e) {
+            } catch (JacksonException e) {
                 throw new IOException("the response to 'busy' is not a complete load report", e);
             }
         }

@@ -1,8 +1,5 @@
 package io.matriarch.admin.status;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.discovery.EnsembleDiscovery;
 import io.matriarch.admin.discovery.EnsembleReport;
@@ -20,6 +17,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The state of an ensemble at one instant, for the console: the data of {@code ensemble status} and a health summary. */
 public final class EnsembleOverview {

@@ -1,6 +1,5 @@
 package io.matriarch.admin.status;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.admin.discovery.EnsembleReport;
 import io.matriarch.admin.discovery.ServerReport;
 import io.matriarch.admin.discovery.ServerReport.Protection;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Compares the members' settings for isolation and session passwords (docs/reference/isolation.md). It reports nothing unless one of them

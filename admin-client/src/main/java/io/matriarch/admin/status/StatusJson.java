@@ -1,20 +1,18 @@
 package io.matriarch.admin.status;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.admin.discovery.EnsembleReport;
 import io.matriarch.admin.discovery.ServerReport;
 import io.matriarch.admin.restart.SafeToStop;
 import io.matriarch.server.client.PeerAnswer;
 import io.matriarch.server.internal.BuildInfo;
 import io.matriarch.server.metrics.OverloadCount;
-import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Formats an ensemble's status as one JSON object. Zxids are hexadecimal strings.
@@ -22,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The fields for the tree, the build and overload are described in docs/reference/metrics.md.
  */
 public final class StatusJson {
-    private final JsonMapper mapper = new JsonMapper();
+    private final JsonMapper mapper = JsonMapper.builderWithJackson2Defaults().build();
     private final boolean isRedacted;
 
     public StatusJson() {
@@ -39,11 +37,7 @@ public final class StatusJson {
     }
 
     public String of(EnsembleReport ensemble, @Nullable FailoverForecast forecast, List<String> concerns) {
-        try {
-            return mapper.writeValueAsString(node(ensemble, forecast, concerns));
-        } catch (JsonProcessingException e) {
-            throw new UncheckedIOException("cannot write the status as JSON", e);
-        }
+        return mapper.writeValueAsString(node(ensemble, forecast, concerns));
     }
 
     ObjectNode node(EnsembleReport ensemble, @Nullable FailoverForecast forecast, List<String> concerns) {

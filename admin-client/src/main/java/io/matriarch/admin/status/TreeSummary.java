@@ -1,6 +1,5 @@
 package io.matriarch.admin.status;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.admin.discovery.EnsembleReport;
 import io.matriarch.admin.discovery.ServerReport;
 import io.matriarch.admin.discovery.TreeUsage;
@@ -9,6 +8,7 @@ import java.util.Comparator;
 import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The size of an ensemble's tree and the room that is left. Only the leader enforces a limit.

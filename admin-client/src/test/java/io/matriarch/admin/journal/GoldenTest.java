@@ -2,8 +2,6 @@ package io.matriarch.admin.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.matriarch.admin.report.WordWrap;
 import java.io.IOException;
 import java.io.StringReader;
@@ -18,6 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.xml.sax.InputSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Compares the output for recorded journals with files. {@code -Dmatriarch.rewrite=true} rewrites the files, and the
@@ -60,7 +60,7 @@ class GoldenTest {
         Election election = RecordedJournals.last(name);
         JsonNode json = new JsonMapper().readTree(new ExplainJson().of(election));
 
-        assertThat(json.path("title").asText()).isEqualTo(ElectionText.title(election));
+        assertThat(json.path("title").asString()).isEqualTo(ElectionText.title(election));
         assertThat(json.path("leader").asLong()).isEqualTo(election.leader());
         assertThat(json.path("votes")).hasSize(VoteRow.of(election).size());
         assertThat(json.path("phases")).hasSize(Phase.of(election).size());

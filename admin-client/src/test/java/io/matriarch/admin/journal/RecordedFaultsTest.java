@@ -3,8 +3,6 @@ package io.matriarch.admin.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +14,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Replays the journals of a rolling restart, an outage and a power failure, which console/src/trial/faults.mjs recorded. Before each
@@ -39,7 +39,7 @@ class RecordedFaultsTest {
                 new JsonMapper().readTree(directory.resolve("periods.json").toFile())) {
             facts.add(new Fact(
                     one.path("server").asLong(),
-                    one.path("state").asText(),
+                    one.path("state").asString(),
                     one.path("fromMillis").asLong() * 1000,
                     one.path("toMillis").asLong() * 1000));
         }
@@ -94,9 +94,10 @@ class RecordedFaultsTest {
         }
         for (JsonNode election : history.list()) {
             ended(election.path("before").asLong(), election.path("atMicros").asLong());
-            for (JsonNode lane : history.election(election.path("id").asText()).path("lanes")) {
+            for (JsonNode lane :
+                    history.election(election.path("id").asString()).path("lanes")) {
                 for (JsonNode period : lane.path("states")) {
-                    String doing = period.path("doing").asText();
+                    String doing = period.path("doing").asString();
                     if (doing.equals("down")) {
                         deny("down in an election", lane.path("server"), period, "leader", "follower");
                     } else if (!doing.equals("unknown")) {

@@ -8,7 +8,6 @@ import static io.matriarch.admin.discovery.Reports.leading;
 import static io.matriarch.admin.discovery.Reports.protecting;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.matriarch.admin.discovery.EnsembleReport;
 import io.matriarch.admin.discovery.Reports;
 import io.matriarch.admin.discovery.ServerReport;
@@ -16,6 +15,7 @@ import io.matriarch.admin.restart.RestartPlan;
 import io.matriarch.wire.election.PeerState;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 class ProtectionSummaryTest {
     private static final long ZXID = 0x500000003L;
@@ -55,7 +55,7 @@ class ProtectionSummaryTest {
                 .asString()
                 .contains("server 2, server 3", "derive", "matriarch.session.secretFile", "rolling restart");
         assertThat(json(fresh).path("derivablePasswords").asBoolean(true)).isFalse();
-        assertThat(json(fresh).path("summary").asText()).contains("cannot be derived");
+        assertThat(json(fresh).path("summary").asString()).contains("cannot be derived");
     }
 
     @Test
@@ -64,7 +64,7 @@ class ProtectionSummaryTest {
 
         assertThat(new ProtectionSummary(report).text()).contains("are isolated");
         assertThat(EnsembleWarnings.of(report, null)).isEmpty();
-        assertThat(json(report).path("state").asText()).isEqualTo("complete");
+        assertThat(json(report).path("state").asString()).isEqualTo("complete");
     }
 
     @Test
@@ -85,7 +85,7 @@ class ProtectionSummaryTest {
 
             assertThat(new ProtectionSummary(report).text()).contains("server 1", "unknown");
             assertThat(EnsembleWarnings.of(report, null)).noneMatch(warning -> warning.contains("incomplete"));
-            assertThat(json(report).path("state").asText()).isEqualTo("unknown");
+            assertThat(json(report).path("state").asString()).isEqualTo("unknown");
         }
     }
 
@@ -95,7 +95,7 @@ class ProtectionSummaryTest {
         assertThat(EnsembleWarnings.of(report, null))
                 .anySatisfy(
                         warning -> assertThat(warning).contains("incomplete").contains(facts));
-        assertThat(json(report).path("state").asText()).isEqualTo("incomplete");
+        assertThat(json(report).path("state").asString()).isEqualTo("incomplete");
         // A rolling restart is the remedy, so it must be possible.
         assertThat(RestartPlan.obstacles(report)).isEmpty();
     }

@@ -12,8 +12,6 @@ import static io.matriarch.admin.discovery.Reports.standalone;
 import static io.matriarch.admin.discovery.Reports.synchronizing;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.matriarch.admin.discovery.EnsembleReport;
 import io.matriarch.admin.discovery.Reports;
 import io.matriarch.admin.discovery.ServerReport;
@@ -21,6 +19,8 @@ import io.matriarch.wire.election.PeerState;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Tests the headline, forecast and warnings that follow from server reports. */
 class StatusTest {
@@ -266,10 +266,10 @@ class StatusTest {
 
         assertThat(json.path("leader").asLong()).isEqualTo(3);
         assertThat(json.path("servingVoters").asInt()).isEqualTo(2);
-        assertThat(json.path("servers").get(0).path("failure").asText()).isEqualTo("Connection refused");
+        assertThat(json.path("servers").get(0).path("failure").asString()).isEqualTo("Connection refused");
         assertThat(json.path("servers").get(1).path("lag").asLong()).isEqualTo(3);
         assertThat(json.path("ifLeaderDied").path("canLead").asBoolean()).isFalse();
-        assertThat(json.path("warnings").get(0).asText()).isEqualTo("a warning");
+        assertThat(json.path("warnings").get(0).asString()).isEqualTo("a warning");
     }
 
     @Test

@@ -1,11 +1,5 @@
 package io.matriarch.backup.archive;
 
-import com.fasterxml.jackson.core.JacksonException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.storage.BackupGuard;
 import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.Zxid;
@@ -17,6 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The file {@code manifest.json} of a backup, which lists the snapshots and logs in {@code version-2}.
@@ -123,8 +123,9 @@ public record BackupManifest(
         Path file = directory.resolve(FILE_NAME);
         try {
             require(Files.size(file) <= MAX_BYTES, "it is larger than " + MAX_BYTES + " bytes");
-            JsonNode root = new ObjectMapper()
+            JsonNode root = JsonMapper.builderWithJackson2Defaults()
                     .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                    .build()
                     .readTree(Files.readAllBytes(file));
             long format = number(root, "format");
             if (format > FORMAT) {
@@ -178,7 +179,7 @@ public record BackupManifest(
         }
         Map<String, Long> expired = new TreeMap<>();
         for (JsonNode one : array(root, "expired")) {
-            String name = one.path("file").asText();
+            String name = one.path("file").asString("");
             require(isDataFile(name), "'" + name + "' is not the name of a snapshot or log");
             expired.put(name, number(one, "timeMillis"));
         }
@@ -193,7 +194,7 @@ public record BackupManifest(
 
     /** Returns the content of the file. */
     public String toJson() {
-        ObjectNode root = new ObjectMapper().createObjectNode();
+        ObjectNode root = new JsonMapper().createObjectNode();
         root.put("format", FORMAT).put("ensembleId", ensemble.toString()).put("currentMillis", currentMillis);
         if (retainMillis != NO_RETENTION) {
             root.put("retainMillis", retainMillis);
@@ -248,7 +249,7 @@ public record BackupManifest(
     }
 
     private static long hex(JsonNode parent, String field, String prefix) {
-        String text = parent.path(field).asText();
+        String text = parent.path(field).asString("");
         require(text.matches(prefix + "[0-9a-f]{1,16}"), "'" + field + "' is missing or is not hexadecimal");
         return Long.parseUnsignedLong(text.substring(prefix.length()), HEX);
     }

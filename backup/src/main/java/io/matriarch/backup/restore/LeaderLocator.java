@@ -1,6 +1,5 @@
 package io.matriarch.backup.restore;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.FourLetterWord;
 import io.matriarch.admin.connection.Network;
@@ -19,6 +18,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** Finds the admin port of the leader of the ensemble that {@code --servers} names. */
 final class LeaderLocator {
@@ -88,7 +88,7 @@ final class LeaderLocator {
         AdminClient.Reply reply = admin.get("srvr");
         Zxid after = zxidOf(leader);
         JsonNode stats = reply.fields().path("server_stats");
-        String state = stats.path("server_state").asText();
+        String state = stats.path("server_state").asString("");
         long zxid = stats.path("last_processed_zxid").asLong(-1);
         if (!reply.isSuccess() || state.isEmpty()) {
             throw new RestoreException("not the admin port of a serving server (" + reply + ")");

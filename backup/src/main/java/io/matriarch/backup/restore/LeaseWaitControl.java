@@ -44,9 +44,9 @@ final class LeaseWaitControl {
         if (!reply.isSuccess() || !reply.fields().has("in_progress")) {
             throw new RestoreException("The leader rejected the request: " + AdminClient.explained(reply));
         }
-        String wait = "the wait of " + reply.fields().path(LENGTH).asInt() + " ms for old leases";
+        String wait = "the wait of " + reply.fields().path(LENGTH).asInt(0) + " ms for old leases";
         String risk = " A new leader or lock holder can start while the lease of the old one is valid.";
-        if (!reply.fields().path("in_progress").asBoolean()) {
+        if (!reply.fields().path("in_progress").asBoolean(false)) {
             output.line("No wait for old leases is in progress.");
         } else if (isConfirmed) {
             // The leader responds before the transaction is committed.

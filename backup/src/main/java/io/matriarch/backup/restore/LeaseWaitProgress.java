@@ -50,7 +50,7 @@ final class LeaseWaitProgress implements AutoCloseable {
 
     private void poll() {
         try {
-            show(admin.get("monitor").fields().path(METRIC).asInt());
+            show(admin.get("monitor").fields().path(METRIC).asInt(0));
         } catch (IOException e) {
             // The wait continues under another leader.
             show(0);

@@ -1,12 +1,5 @@
 package io.matriarch.backup.subtree;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.core.io.JsonEOFException;
 import io.matriarch.wire.Permission;
 import java.io.CharConversionException;
 import java.io.Closeable;
@@ -28,6 +21,15 @@ import org.apache.zookeeper.common.PathUtils;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.exc.UnexpectedEndOfInputException;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * Reads a subtree file one znode at a time. Unknown and missing fields are errors, because a misspelled {@code acl} must not produce an
@@ -38,7 +40,10 @@ public final class SubtreeReader implements Closeable {
     private static final String EXPECTED = "expected a file from the export command, which starts with {\"format\":\""
             + SubtreeWriter.FORMAT + "\",\"version\":1,\"root\":PATH,\"znodes\":[";
 
-    private static final String DUPLICATE = "Duplicate field";
+    private static final String DUPLICATE = "Duplicate Object property \"";
+
+    /** The parser reports this encoding error as a plain IOException. */
+    private static final String UNSUPPORTED_ENCODING = "Unsupported UCS-4";
 
     /** Parts of the parser's messages, each with the cause and the fix. */
     private static final List<Map.Entry<String, String>> CAUSES = List.of(
@@ -51,7 +56,7 @@ public final class SubtreeReader implements Closeable {
             Map.entry("expecting comma", "a comma is missing, or a string has an unescaped quote"),
             Map.entry("expecting a colon", "a colon is missing after the field name"),
             Map.entry(
-                    "to start field name",
+                    "to start property name",
                     "expected a field name in double quotes; remove a comma after the last field"),
             Map.entry(
                     "expected a valid value",
@@ -62,7 +67,7 @@ public final class SubtreeReader implements Closeable {
             Map.entry("umeric value", "invalid number"),
             Map.entry("exceeds the maximum", "a name or number is too long, or the nesting is too deep"));
 
-    private static final JsonFactory JSON = JsonFactory.builder()
+    private static final JsonFactory JSON = JsonFactory.builderWithJackson2Defaults()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .streamReadConstraints(StreamReadConstraints.builder()
                     .maxStringLength(Integer.MAX_VALUE)
@@ -90,16 +95,22 @@ public final class SubtreeReader implements Closeable {
     public static SubtreeReader open(Path file) throws IOException {
         InputStream in = Files.newInputStream(file);
         try {
-            SubtreeReader reader = new SubtreeReader(file, JSON.createParser(in));
+            SubtreeReader reader = new SubtreeReader(file, JSON.createParser(ObjectReadContext.empty(), in));
             try {
                 reader.readHeader();
-            } catch (JsonProcessingException e) {
+            } catch (JacksonIOException e) {
+                throw e;
+            } catch (JacksonException e) {
                 throw reader.malformed(e);
             }
             return reader;
-        } catch (CharConversionException e) {
+        } catch (JacksonIOException e) {
             in.close();
-            throw new InvalidSubtreeException(file, 1, "not a text file: " + EXPECTED);
+            if (e.getCause() instanceof CharConversionException
+                    || e.getOriginalMessage().startsWith(UNSUPPORTED_ENCODING)) {
+                throw new InvalidSubtreeException(file, 1, "not a text file: " + EXPECTED);
+            }
+            throw e.getCause();
         } catch (IOException e) {
             in.close();
             throw e;
@@ -125,7 +136,9 @@ public final class SubtreeReader implements Closeable {
             }
             isAtEnd = true;
             return null;
-        } catch (JsonProcessingException e) {
+        } catch (JacksonIOException e) {
+            throw e.getCause();
+        } catch (JacksonException e) {
             throw malformed(e);
         }
     }
@@ -139,7 +152,7 @@ public final class SubtreeReader implements Closeable {
         enterZnodes();
         if (!hasHeader()) {
             // A tool has reordered the fields.
-            try (SubtreeReader ahead = new SubtreeReader(file, JSON.createParser(file.toFile()))) {
+            try (SubtreeReader ahead = new SubtreeReader(file, JSON.createParser(ObjectReadContext.empty(), file))) {
                 ahead.enterZnodes();
                 ahead.json.skipChildren();
                 ahead.readHeaderFields();
@@ -161,8 +174,8 @@ public final class SubtreeReader implements Closeable {
 
     /** Reads up to the field "znodes" or the end of the object. Returns whether it stopped at that field. */
     private boolean readHeaderFields() throws IOException {
-        String field = json.nextFieldName();
-        for (; field != null && !field.equals("znodes"); field = json.nextFieldName()) {
+        String field = json.nextName();
+        for (; field != null && !field.equals("znodes"); field = json.nextName()) {
             switch (field) {
                 case "format" -> format = string(field);
                 case "version" -> version = version();
@@ -197,7 +210,7 @@ public final class SubtreeReader implements Closeable {
         List<ACL> acl = List.of();
         boolean isContainer = false;
         long ttlMillis = SavedZnode.NO_TTL;
-        for (String field = json.nextFieldName(); field != null; field = json.nextFieldName()) {
+        for (String field = json.nextName(); field != null; field = json.nextName()) {
             dataFields += field.equals("data") || field.equals("base64") ? 1 : 0;
             switch (field) {
                 case "path" -> path = path(field);
@@ -246,7 +259,7 @@ public final class SubtreeReader implements Closeable {
             String scheme = null;
             String id = null;
             String perms = null;
-            for (String field = json.nextFieldName(); field != null; field = json.nextFieldName()) {
+            for (String field = json.nextName(); field != null; field = json.nextName()) {
                 switch (field) {
                     case "scheme" -> scheme = string(field);
                     // ZooKeeper accepts a null id for some schemes.
@@ -316,32 +329,33 @@ public final class SubtreeReader implements Closeable {
 
     private String currentString(String field) throws IOException {
         if (!json.hasToken(JsonToken.VALUE_STRING)) {
-            throw invalid("\"" + field + "\" must be a string in double quotes, not " + json.getText());
+            throw invalid("\"" + field + "\" must be a string in double quotes, not " + json.getString());
         }
-        return json.getText();
+        return json.getString();
     }
 
     private long number(String field) throws IOException {
         if (json.nextToken() != JsonToken.VALUE_NUMBER_INT) {
-            throw invalid("\"" + field + "\" must be a whole number without quotes, not " + json.getText());
+            throw invalid("\"" + field + "\" must be a whole number without quotes, not " + json.getString());
         }
         return json.getLongValue();
     }
 
     private boolean bool(String field) throws IOException {
         if (!json.nextToken().isBoolean()) {
-            throw invalid("\"" + field + "\" must be true or false without quotes, not " + json.getText());
+            throw invalid("\"" + field + "\" must be true or false without quotes, not " + json.getString());
         }
         return json.getBooleanValue();
     }
 
     /** The parser has no error codes, and its messages name its own classes and options. */
-    private InvalidSubtreeException malformed(JsonProcessingException e) {
+    private InvalidSubtreeException malformed(JacksonException e) {
         String problem = e.getOriginalMessage();
-        if (e instanceof JsonEOFException || problem.startsWith("Unexpected end-of-input")) {
+        if (e instanceof UnexpectedEndOfInputException || problem.startsWith("Unexpected end-of-input")) {
             return invalid("the file is truncated. Copy or export it again.");
         } else if (problem.startsWith(DUPLICATE)) {
-            return invalid("the field" + problem.substring(DUPLICATE.length()) + " appears twice; remove one");
+            String field = problem.substring(DUPLICATE.length(), problem.lastIndexOf('"'));
+            return invalid("the field '" + field + "' appears twice; remove one");
         }
         return invalid("invalid JSON near column " + json.currentLocation().getColumnNr() + ": "
                 + CAUSES.stream()
@@ -357,6 +371,10 @@ public final class SubtreeReader implements Closeable {
 
     @Override
     public void close() throws IOException {
-        json.close();
+        try {
+            json.close();
+        } catch (JacksonIOException e) {
+            throw e.getCause();
+        }
     }
 }

@@ -1,8 +1,5 @@
 package io.matriarch.backup.subtree;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.util.MinimalPrettyPrinter;
 import io.matriarch.storage.FileSystem;
 import io.matriarch.storage.RealFileSystem;
 import io.matriarch.storage.TolerantFileSystem;
@@ -20,6 +17,12 @@ import java.nio.file.StandardOpenOption;
 import java.util.Base64;
 import org.apache.zookeeper.data.ACL;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.PrettyPrinter;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.util.MinimalPrettyPrinter;
 
 /**
  * Writes a subtree file with one znode on each line. The file is readable by its owner only, and appears under its name only in
@@ -38,13 +41,18 @@ public final class SubtreeWriter implements Closeable {
         this.file = file;
         this.temporary = temporary;
         this.channel = channel;
-        json = new JsonFactory().createGenerator(Channels.newOutputStream(channel));
-        json.setPrettyPrinter(new LinePerZnode());
-        json.writeStartObject();
-        json.writeStringField("format", FORMAT);
-        json.writeNumberField("version", VERSION);
-        json.writeStringField("root", root);
-        json.writeArrayFieldStart("znodes");
+        try {
+            json = JsonFactory.builderWithJackson2Defaults()
+                    .build()
+                    .createGenerator(new LinePerZnodeContext(), Channels.newOutputStream(channel));
+            json.writeStartObject();
+            json.writeStringProperty("format", FORMAT);
+            json.writeNumberProperty("version", VERSION);
+            json.writeStringProperty("root", root);
+            json.writeArrayPropertyStart("znodes");
+        } catch (JacksonIOException e) {
+            throw e.getCause();
+        }
     }
 
     /** Starts a file for znodes at or below {@code root}. The commit replaces an existing file. */
@@ -62,29 +70,37 @@ public final class SubtreeWriter implements Closeable {
 
     /** Appends a znode. A parent that the file contains must come before its children. */
     public void write(SavedZnode znode) throws IOException {
+        try {
+            writeZnode(znode);
+        } catch (JacksonIOException e) {
+            throw e.getCause();
+        }
+    }
+
+    private void writeZnode(SavedZnode znode) {
         json.writeStartObject();
-        json.writeStringField("path", znode.path());
+        json.writeStringProperty("path", znode.path());
         writeData(znode.data());
-        json.writeArrayFieldStart("acl");
+        json.writeArrayPropertyStart("acl");
         for (ACL entry : znode.acl()) {
             json.writeStartObject();
-            json.writeStringField("scheme", entry.getId().getScheme());
-            json.writeStringField("id", entry.getId().getId());
-            json.writeStringField("perms", Permission.letters(entry.getPerms()));
+            json.writeStringProperty("scheme", entry.getId().getScheme());
+            json.writeStringProperty("id", entry.getId().getId());
+            json.writeStringProperty("perms", Permission.letters(entry.getPerms()));
             json.writeEndObject();
         }
         json.writeEndArray();
         if (znode.mode().isContainer()) {
-            json.writeBooleanField("container", true);
+            json.writeBooleanProperty("container", true);
         } else if (znode.mode().isTTL()) {
-            json.writeNumberField("ttlMillis", znode.ttlMillis());
+            json.writeNumberProperty("ttlMillis", znode.ttlMillis());
         }
         json.writeEndObject();
     }
 
-    private void writeData(byte @Nullable [] data) throws IOException {
+    private void writeData(byte @Nullable [] data) {
         if (data == null) {
-            json.writeNullField("data");
+            json.writeNullProperty("data");
             return;
         }
         try {
@@ -92,18 +108,22 @@ public final class SubtreeWriter implements Closeable {
                     .newDecoder()
                     .decode(ByteBuffer.wrap(data))
                     .toString();
-            json.writeStringField("data", text);
+            json.writeStringProperty("data", text);
         } catch (CharacterCodingException e) {
-            json.writeStringField("base64", Base64.getEncoder().encodeToString(data));
+            json.writeStringProperty("base64", Base64.getEncoder().encodeToString(data));
         }
     }
 
     /** Completes the file, fsyncs it and gives it its name. */
     public void commit() throws IOException {
-        json.writeEndArray();
-        json.writeEndObject();
-        json.writeRaw('\n');
-        json.flush();
+        try {
+            json.writeEndArray();
+            json.writeEndObject();
+            json.writeRaw('\n');
+            json.flush();
+        } catch (JacksonIOException e) {
+            throw e.getCause();
+        }
         channel.force(true);
         channel.close();
         // No warning: the file is complete, also on a volume that lacks an optional operation.
@@ -119,30 +139,38 @@ public final class SubtreeWriter implements Closeable {
         }
     }
 
+    /** Supplies the pretty printer, which a generator accepts only from its context. */
+    private static final class LinePerZnodeContext extends ObjectWriteContext.Base {
+        @Override
+        public PrettyPrinter getPrettyPrinter() {
+            return new LinePerZnode();
+        }
+    }
+
     /** Starts a line for each element of the outer array, so that grep and diff work on the file. */
     private static final class LinePerZnode extends MinimalPrettyPrinter {
         private static final long serialVersionUID = 1L;
         private static final int ZNODES_DEPTH = 2;
 
         @Override
-        public void beforeArrayValues(JsonGenerator json) throws IOException {
+        public void beforeArrayValues(JsonGenerator json) {
             breakLine(json);
         }
 
         @Override
-        public void writeArrayValueSeparator(JsonGenerator json) throws IOException {
+        public void writeArrayValueSeparator(JsonGenerator json) {
             json.writeRaw(',');
             breakLine(json);
         }
 
         @Override
-        public void writeEndArray(JsonGenerator json, int values) throws IOException {
+        public void writeEndArray(JsonGenerator json, int values) {
             breakLine(json);
             json.writeRaw(']');
         }
 
-        private static void breakLine(JsonGenerator json) throws IOException {
-            if (json.getOutputContext().getNestingDepth() == ZNODES_DEPTH) {
+        private static void breakLine(JsonGenerator json) {
+            if (json.streamWriteContext().getNestingDepth() == ZNODES_DEPTH) {
                 json.writeRaw('\n');
             }
         }

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.channels.ClosedChannelException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
@@ -19,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SubtreeFileTest {
     private static final List<ACL> MIXED =
@@ -91,6 +94,45 @@ class SubtreeFileTest {
         }
     }
 
+    @Test
+    void escapesSurrogatePairs_asEarlierReleasesDid() throws IOException {
+        assertThat(Files.readString(written())).contains("\\uD83D\\uDE00");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0000fffe01", "0000007b7f7f7f7f"})
+    void rejectsABinaryFile(String hex) throws IOException {
+        Path file = Files.write(directory.resolve("app.json"), HexFormat.of().parseHex(hex));
+
+        assertThatThrownBy(() -> read(file))
+                .isInstanceOf(InvalidSubtreeException.class)
+                .hasMessageContaining("not a text file");
+    }
+
+    @Test
+    void aFailedRead_isAnIoException() {
+        assertThatThrownBy(() -> read(directory))
+                .isInstanceOf(IOException.class)
+                .isNotInstanceOf(InvalidSubtreeException.class);
+    }
+
+    @Test
+    void aFailedWrite_isAnIoException() throws IOException {
+        SubtreeWriter writer = SubtreeWriter.create(directory.resolve("app.json"), "/app");
+        writer.close();
+
+        assertThatThrownBy(writer::commit).isInstanceOf(ClosedChannelException.class);
+    }
+
+    @Test
+    void aFailedWriteOfALargeZnode_isAnIoException() throws IOException {
+        SubtreeWriter writer = SubtreeWriter.create(directory.resolve("app.json"), "/app");
+        writer.close();
+
+        assertThatThrownBy(() -> writer.write(SavedZnode.persistent("/app", new byte[100_000], MIXED)))
+                .isInstanceOf(ClosedChannelException.class);
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             "version":1 | "version":2 | line 1 | version 2
@@ -99,7 +141,8 @@ class SubtreeFileTest {
             "data":null, | '' | line 2 | base64
             "data":null | "data":7 | line 2 | 7
             "data":null | "data":"\\ud800" | line 2 | surrogate
-            "data":null | "data":null,"data":"x" | line 2 | data
+            "data":null | "data":null,"data":"x" | line 2 | the field 'data' appears twice
+            "cdrwa"} | "cdrwa",} | line 2 | comma after the last field
             "data":null | "data":text | line 2 | double quotes
             "data":null, | "data":null | line 2 | comma is missing
             "data":null | "data":"c:\\dir" | line 2 | backslash

@@ -1,12 +1,12 @@
 package io.matriarch.cli.adopt;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.cli.check.CheckJson;
 import io.matriarch.server.config.ServerConfig;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Formats an {@link Adoption} as one JSON object. Its {@code check} field is the output of {@code server --check --json}. */
 final class AdoptionJson {

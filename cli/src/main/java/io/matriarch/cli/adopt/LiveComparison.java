@@ -1,6 +1,5 @@
 package io.matriarch.cli.adopt;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.FourLetterWord;
 import io.matriarch.admin.connection.Network;
@@ -27,6 +26,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** Compares Matriarch's effective settings with those of the running ZooKeeper. It connects only to ports of that process. */
 final class LiveComparison {
@@ -164,7 +164,7 @@ final class LiveComparison {
                             .fields();
                     ADMIN_FIELDS.forEach((field, name) -> {
                         if (fields.has(field)) {
-                            settings.put(name, fields.path(field).asText());
+                            settings.put(name, fields.path(field).asString(""));
                         }
                     });
                 }

@@ -1,7 +1,5 @@
 package io.matriarch.cli.backup;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.admin.observer.ObserverConnection;
 import io.matriarch.admin.report.Progress;
 import io.matriarch.admin.report.SuggestedCommands;
@@ -19,6 +17,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The output of the backup command, as text or as one JSON object per line. In text, warnings and errors go to standard error. */
 final class BackupReport implements BackupListener {

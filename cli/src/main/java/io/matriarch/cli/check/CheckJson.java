@@ -1,20 +1,19 @@
 package io.matriarch.cli.check;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.cli.check.LimitResult.Status;
 import io.matriarch.server.DryStart;
 import io.matriarch.server.config.ConfigLine;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Formats a {@link ServerCheck} as one JSON object, with the same content as {@link CheckText}. */
 public final class CheckJson {
-    private static final JsonMapper MAPPER = new JsonMapper();
+    private static final JsonMapper MAPPER =
+            JsonMapper.builderWithJackson2Defaults().build();
 
     private CheckJson() {}
 
@@ -27,11 +26,7 @@ public final class CheckJson {
 
     /** Serializes {@code node} as one line. */
     public static String text(ObjectNode node) {
-        try {
-            return MAPPER.writeValueAsString(node);
-        } catch (JsonProcessingException e) {
-            throw new UncheckedIOException("cannot serialize the check result as JSON", e);
-        }
+        return MAPPER.writeValueAsString(node);
     }
 
     /** Returns an empty JSON object. */

@@ -1,6 +1,5 @@
 package io.matriarch.cli.check;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.matriarch.server.config.ConfigException;
 import io.matriarch.server.config.Restriction;
 import io.matriarch.server.config.ServerConfig;
@@ -21,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongConsumer;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Runs a {@link TrialLoad} in a JVM that has the server's heap. The result then does not depend on the heap of the command, and running out
@@ -64,7 +65,7 @@ final class LoadProcess {
             } finally {
                 process.destroyForcibly();
             }
-        } catch (IOException e) {
+        } catch (IOException | JacksonException e) {
             return notLoaded(jvm, e + ".");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -106,12 +107,14 @@ final class LoadProcess {
         return builder;
     }
 
-    private static void send(Process process, ConfigSource source) throws IOException {
+    private static void send(Process process, ConfigSource source) {
         Map<String, String> properties = new HashMap<>();
         System.getProperties().stringPropertyNames().forEach(name -> properties.put(name, System.getProperty(name)));
         // PrintStream ignores a broken pipe. The output of a JVM that did not start has the reason.
         new PrintStream(process.getOutputStream(), true, StandardCharsets.UTF_8)
-                .println(new JsonMapper().writeValueAsString(new LoadRequest(source, properties)));
+                .println(JsonMapper.builderWithJackson2Defaults()
+                        .build()
+                        .writeValueAsString(new LoadRequest(source, properties)));
     }
 
     private static TrialLoad receive(Process process, ServerJvm jvm, ServerHeap heap, LongConsumer progress)
@@ -121,7 +124,9 @@ final class LoadProcess {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 if (line.startsWith(RESULT)) {
                     process.waitFor();
-                    return new JsonMapper().readValue(line.substring(RESULT.length()), TrialLoad.class);
+                    return JsonMapper.builderWithJackson2Defaults()
+                            .build()
+                            .readValue(line.substring(RESULT.length()), TrialLoad.class);
                 } else if (line.matches(PROGRESS + "[0-9]+")) {
                     progress.accept(Long.parseLong(line.substring(PROGRESS.length())));
                 } else if (!line.matches("\t.*|Error: (Could not create the Java|A fatal exception).*")) {
@@ -146,7 +151,8 @@ final class LoadProcess {
 
     private static ServerConfig requestedConfig() throws IOException {
         BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-        LoadRequest request = new JsonMapper().readValue(in.readLine(), LoadRequest.class);
+        LoadRequest request =
+                JsonMapper.builderWithJackson2Defaults().build().readValue(in.readLine(), LoadRequest.class);
         request.properties().forEach(System.getProperties()::putIfAbsent);
         return request.source().read().config().orElseThrow();
     }
@@ -165,7 +171,8 @@ final class LoadProcess {
                     "As user " + System.getProperty("user.name") + ": " + String.join("; ", e.problems()),
                     e.exitCode());
         }
-        process.out.println(RESULT + new JsonMapper().writeValueAsString(load));
+        process.out.println(
+                RESULT + JsonMapper.builderWithJackson2Defaults().build().writeValueAsString(load));
         // A custom authentication scheme may have started threads.
         System.exit(0);
     }

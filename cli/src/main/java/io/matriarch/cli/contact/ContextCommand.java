@@ -1,7 +1,5 @@
 package io.matriarch.cli.contact;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.cli.terminal.Table;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -18,6 +16,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code matriarch context}: manages the user's named contexts and the default one. */
 @Command(

@@ -2,19 +2,17 @@ package io.matriarch.cli.demo;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.module.SimpleModule;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import io.matriarch.candidate.Leadership;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.text.Hex;
 import java.io.PrintWriter;
-import java.io.UncheckedIOException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.ser.std.ToStringSerializer;
 
 /**
  * Prints the demo as one JSON object per line. {@code millis} is the time since the demo started, and {@code kind} is the event type.
@@ -22,7 +20,7 @@ import java.io.UncheckedIOException;
  * strings, because many JSON parsers do not support 64-bit integers.
  */
 final class JsonNarrator implements Narrator {
-    private final ObjectMapper mapper = JsonMapper.builder()
+    private final ObjectMapper mapper = JsonMapper.builderWithJackson2Defaults()
             .addModule(new SimpleModule()
                     .addSerializer(Zxid.class, ToStringSerializer.instance)
                     .addSerializer(ServerId.class, ToStringSerializer.instance)
@@ -66,11 +64,7 @@ final class JsonNarrator implements Narrator {
         } else {
             line.setAll(tree(event));
         }
-        try {
-            out.println(mapper.writeValueAsString(line));
-        } catch (JsonProcessingException e) {
-            throw new UncheckedIOException("cannot write the event as JSON", e);
-        }
+        out.println(mapper.writeValueAsString(line));
         out.flush();
     }
 
@@ -86,6 +80,6 @@ final class JsonNarrator implements Narrator {
     }
 
     private static void inHexadecimal(ObjectNode holder, String field) {
-        holder.put(field, Hex.of(holder.get(field).asLong()));
+        holder.put(field, Hex.of(holder.get(field).asLong(0)));
     }
 }

@@ -1,6 +1,5 @@
 package io.matriarch.cli.dev;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.Network;
 import io.matriarch.admin.report.SuggestedCommands;
@@ -30,6 +29,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /** {@code matriarch dev}: runs a throwaway ensemble and its console until the user quits. */
 @Command(

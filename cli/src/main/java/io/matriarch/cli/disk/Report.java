@@ -1,15 +1,13 @@
 package io.matriarch.cli.disk;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.matriarch.cli.terminal.Wrapping;
 import io.matriarch.wire.Zxid;
 import java.io.PrintWriter;
-import java.io.UncheckedIOException;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Prints lines as text or JSON and counts the problems. */
 final class Report {
-    private final JsonMapper mapper = new JsonMapper();
+    private final JsonMapper mapper = JsonMapper.builderWithJackson2Defaults().build();
     private final PrintWriter out;
     private final boolean isJson;
     private long wrongCount;
@@ -24,11 +22,7 @@ final class Report {
             out.println(Wrapping.atTerminal(line.toString()));
             return;
         }
-        try {
-            out.println(mapper.writeValueAsString(line.fields()));
-        } catch (JsonProcessingException e) {
-            throw new UncheckedIOException("cannot serialize the line as JSON", e);
-        }
+        out.println(mapper.writeValueAsString(line.fields()));
     }
 
     void print(Finding finding) {

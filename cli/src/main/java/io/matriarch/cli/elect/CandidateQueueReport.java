@@ -1,8 +1,5 @@
 package io.matriarch.cli.elect;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.admin.leader.CandidateZnode;
 import io.matriarch.admin.leader.ElectionQueue;
 import io.matriarch.admin.leader.ElectionState;
@@ -20,6 +17,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Prints the queue of candidates, as text or as JSON. */
 final class CandidateQueueReport {

@@ -1,7 +1,5 @@
 package io.matriarch.cli.elect;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.admin.leader.CandidateZnode;
 import io.matriarch.admin.leader.ElectionQueue;
 import io.matriarch.admin.leader.ElectionSearch;
@@ -14,6 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The elections and jobs below a path, as {@code matriarch leader} lists them. */
 record ElectionListing(List<Row> rows, List<String> unreadable, boolean isComplete) {

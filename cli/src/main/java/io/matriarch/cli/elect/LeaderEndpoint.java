@@ -1,8 +1,5 @@
 package io.matriarch.cli.elect;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import io.matriarch.admin.http.HttpEndpoint;
 import io.matriarch.admin.http.LocalUsers;
@@ -16,6 +13,9 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Serves {@code GET /leader} for load balancers, probes and services that poll instead of being started and stopped. The status is 200 if
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class LeaderEndpoint implements AutoCloseable {
     private static final String PATH = "/leader";
 
-    private final ObjectMapper json = new ObjectMapper();
+    private final ObjectMapper json = JsonMapper.builderWithJackson2Defaults().build();
     private final String election;
     private final Supplier<Optional<Leadership>> own;
     private final LeasePromise promise;
@@ -85,8 +85,7 @@ final class LeaderEndpoint implements AutoCloseable {
         }
     }
 
-    private byte[] body(@Nullable Leadership leadership, Duration remaining, KnownLeader heard)
-            throws JsonProcessingException {
+    private byte[] body(@Nullable Leadership leadership, Duration remaining, KnownLeader heard) {
         ObjectNode node =
                 json.createObjectNode().put("leads", leadership != null).put("path", election);
         if (leadership != null) {

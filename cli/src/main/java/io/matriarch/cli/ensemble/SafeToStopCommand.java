@@ -1,6 +1,5 @@
 package io.matriarch.cli.ensemble;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.matriarch.admin.discovery.CannotVerifyException;
 import io.matriarch.admin.discovery.EnsembleReport;
 import io.matriarch.admin.discovery.ServerReport;
@@ -17,6 +16,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /** {@code matriarch ensemble safe-to-stop ID}: lets a script check that the ensemble keeps its quorum before it stops a server. */
 @Command(

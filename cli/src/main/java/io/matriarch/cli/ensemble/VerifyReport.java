@@ -1,7 +1,5 @@
 package io.matriarch.cli.ensemble;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.report.Progress;
 import io.matriarch.admin.verify.Difference;
@@ -15,7 +13,6 @@ import io.matriarch.wire.Zxid;
 import io.matriarch.wire.text.Escapes;
 import io.matriarch.wire.text.Hex;
 import java.io.PrintWriter;
-import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -24,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Prints the results of {@code verify} as text, or as one JSON object per line with a {@code kind} field. Zxids and digests are hexadecimal
@@ -33,7 +31,7 @@ final class VerifyReport implements VerifyListener {
     /** The maximum number of differences printed per server. The rest are only counted. */
     static final int MAX_SHOWN = 10;
 
-    private final JsonMapper mapper = new JsonMapper();
+    private final JsonMapper mapper = JsonMapper.builderWithJackson2Defaults().build();
     private final PrintWriter out;
     private final Progress progress;
     private final boolean isJson;
@@ -301,11 +299,7 @@ final class VerifyReport implements VerifyListener {
 
     private void printNow(String text, Map<String, @Nullable Object> fields) {
         progress.clear();
-        try {
-            out.println(isJson ? mapper.writeValueAsString(fields) : Wrapping.atTerminal(text));
-        } catch (JsonProcessingException e) {
-            throw new UncheckedIOException("cannot write the report as JSON", e);
-        }
+        out.println(isJson ? mapper.writeValueAsString(fields) : Wrapping.atTerminal(text));
         out.flush();
     }
 

@@ -1,8 +1,5 @@
 package io.matriarch.cli.explain;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.backup.history.SessionLookup;
 import io.matriarch.server.history.SessionClient;
 import io.matriarch.server.history.SessionHistory;
@@ -14,6 +11,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Formats the facts about a session as one JSON object. An unknown value is null. */
 final class SessionJson {

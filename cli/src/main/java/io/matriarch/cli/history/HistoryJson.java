@@ -1,9 +1,5 @@
 package io.matriarch.cli.history;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.json.JsonWriteFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.backup.archive.RestorableRange;
 import io.matriarch.backup.history.HistoryPrinter;
 import io.matriarch.backup.history.Incident;
@@ -14,15 +10,18 @@ import io.matriarch.wire.Bytes;
 import io.matriarch.wire.text.Hex;
 import io.matriarch.wire.txn.TxnHeader;
 import java.io.PrintWriter;
-import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.Base64;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.json.JsonWriteFeature;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Prints one JSON object per line, in ASCII. The field {@code type} is range, gap, change, deletion or overwrite. */
 final class HistoryJson implements HistoryPrinter {
-    private final JsonMapper mapper =
-            JsonMapper.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
+    private final JsonMapper mapper = JsonMapper.builderWithJackson2Defaults()
+            .enable(JsonWriteFeature.ESCAPE_NON_ASCII)
+            .build();
     private final PrintWriter out;
     private final boolean showsContent;
 
@@ -115,10 +114,6 @@ final class HistoryJson implements HistoryPrinter {
     }
 
     private void print(ObjectNode node) {
-        try {
-            out.print(mapper.writeValueAsString(node) + "\n");
-        } catch (JsonProcessingException e) {
-            throw new UncheckedIOException(e);
-        }
+        out.print(mapper.writeValueAsString(node) + "\n");
     }
 }

@@ -1,6 +1,5 @@
 package io.matriarch.cli.provision;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.matriarch.admin.http.AdminClient;
 import io.matriarch.cli.provision.directory.Blueprint;
 import io.matriarch.cli.provision.directory.Inventory.Server;
@@ -9,6 +8,7 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The client connections of all members, as their admin ports report them.
@@ -44,10 +44,10 @@ record ConnectedClients(List<JsonNode> connections, List<String> failures) {
     long count(String name, @Nullable String subject) {
         return connections.stream()
                 .filter(each -> each.has("certificate_subject")
-                        ? each.path("certificate_subject").asText().equals(subject)
+                        ? each.path("certificate_subject").asString("").equals(subject)
                         : each.path("identities")
                                 .valueStream()
-                                .anyMatch(id -> id.asText().equals("digest:" + name)))
+                                .anyMatch(id -> id.asString("").equals("digest:" + name)))
                 .count();
     }
 }

@@ -1,6 +1,5 @@
 package io.matriarch.cli.provision;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.admin.member.OperationException;
 import io.matriarch.admin.member.StepRunner;
 import io.matriarch.cli.option.TimeSpan;
@@ -19,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code matriarch deploy}: makes the hosts match {@code ensemble.json}. */
 @Command(

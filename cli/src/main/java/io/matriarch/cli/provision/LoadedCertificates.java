@@ -1,7 +1,5 @@
 package io.matriarch.cli.provision;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.matriarch.admin.connection.FourLetterWord;
 import io.matriarch.admin.connection.Network;
 import io.matriarch.admin.http.AdminClient;
@@ -18,6 +16,9 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Compares the certificates that servers and their clients use with those in the directory. */
 final class LoadedCertificates {
@@ -35,7 +36,8 @@ final class LoadedCertificates {
     @Nullable
     String whyOutdated(Server server) {
         try {
-            JsonNode ports = new JsonMapper()
+            JsonNode ports = JsonMapper.builderWithJackson2Defaults()
+                    .build()
                     .readTree(FourLetterWord.send(
                             network, directory.inventory().blueprint().clientAddress(server.host()), "peer"))
                     .path("certificates");
@@ -45,11 +47,11 @@ final class LoadedCertificates {
             boolean isCurrent = Stream.of("client", "quorum", "admin")
                             .filter(ports::has)
                             .allMatch(port ->
-                                    ports.path(port).path("own").asText().equals(own))
+                                    ports.path(port).path("own").asString("").equals(own))
                     && trusted(ports.path("client")).equals(clients)
                     && trusted(ports.path("quorum")).equals(servers);
             return isCurrent ? null : server.host() + " has not loaded the current files";
-        } catch (IOException e) {
+        } catch (IOException | JacksonException e) {
             return server.host() + ": " + e.getMessage();
         }
     }
@@ -70,16 +72,19 @@ final class LoadedCertificates {
         }
         SortedSet<String> outdated = new TreeSet<>();
         for (JsonNode connection : reply.fields().findParents("certificate_sha256")) {
-            if (!current.contains(connection.path("certificate_sha256").asText())) {
-                outdated.add(connection.path("certificate_subject").asText() + " at "
-                        + connection.path("remote_socket_address").asText().replaceFirst(":\\d+$", ""));
+            if (!current.contains(connection.path("certificate_sha256").asString(""))) {
+                outdated.add(connection.path("certificate_subject").asString("") + " at "
+                        + connection.path("remote_socket_address").asString("").replaceFirst(":\\d+$", ""));
             }
         }
         return outdated;
     }
 
     private static Set<String> trusted(JsonNode port) {
-        return port.path("trusted").valueStream().map(JsonNode::asText).collect(Collectors.toSet());
+        return port.path("trusted")
+                .valueStream()
+                .map(fingerprint -> fingerprint.asString(""))
+                .collect(Collectors.toSet());
     }
 
     private static Set<String> fingerprints(List<IssuedCertificate> certificates) {

@@ -1,18 +1,17 @@
 package io.matriarch.cli.shell;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.matriarch.admin.report.Progress;
 import io.matriarch.cli.terminal.AnsiStyle;
 import io.matriarch.cli.terminal.ProgressLine;
 import io.matriarch.cli.terminal.Wrapping;
 import java.io.PrintWriter;
-import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Writes the shell's output as plain text, colored text, or one JSON object per line. Thread-safe. */
 final class Screen {
@@ -25,7 +24,8 @@ final class Screen {
 
     /** Creates the mapper on first use, because that loads 500 classes. */
     private static final class Json {
-        static final ObjectMapper MAPPER = new ObjectMapper();
+        static final ObjectMapper MAPPER =
+                JsonMapper.builderWithJackson2Defaults().build();
     }
 
     private final PrintWriter out;
@@ -130,10 +130,6 @@ final class Screen {
     }
 
     private String json(Map<String, ?> fields) {
-        try {
-            return Json.MAPPER.writeValueAsString(fields);
-        } catch (JsonProcessingException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Json.MAPPER.writeValueAsString(fields);
     }
 }

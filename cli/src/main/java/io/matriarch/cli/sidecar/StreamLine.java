@@ -1,15 +1,15 @@
 package io.matriarch.cli.sidecar;
 
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.StringJoiner;
+import tools.jackson.core.io.JsonStringEncoder;
 
 /** Builds one JSON line of a stream. Printing Jackson's tree model would load 500 classes into every sidecar. */
 final class StreamLine {
     private final StringJoiner fields = new StringJoiner(",", "{", "}");
 
     StreamLine put(String name, String value) {
-        return add(name, '"' + new String(JsonStringEncoder.getInstance().quoteAsString(value)) + '"');
+        return add(name, '"' + new String(JsonStringEncoder.getInstance().quoteAsCharArray(value)) + '"');
     }
 
     StreamLine put(String name, long value) {

@@ -2,7 +2,6 @@ package io.matriarch.cli.adopt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.matriarch.cli.check.ServerHeap;
 import io.matriarch.storage.RealFileSystem;
 import io.matriarch.storage.SnapshotExport;
@@ -25,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The heap for which the limits are computed, and its effect on the verdict. */
 class AdoptHeapTest {

@@ -2,8 +2,6 @@ package io.matriarch.cli.adopt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.matriarch.cli.ensemble.QuorumStores;
 import io.matriarch.harness.process.ProcessCommand;
 import io.matriarch.junit.VerifyTier;
@@ -23,6 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The steps that {@code adopt} selects, and the files that their commands write. {@code AdoptionMatrix} runs them on real servers. */
 @VerifyTier
@@ -46,7 +46,7 @@ class MigrationStagesTest {
     void onlyPossibleStepsArePrinted(int id, String lines, String numbers, String reason) throws IOException {
         configure(id, lines.replace("THREE", THREE));
 
-        assertThat(String.join(" ", stages().findValuesAsText("number"))).isEqualTo(numbers);
+        assertThat(String.join(" ", stages().findValuesAsString("number"))).isEqualTo(numbers);
         assertThat(adopt()).contains(reason == null ? "Matriarch" : reason).contains("To roll back");
         assertThat(adopt().contains("Skip this step")).isEqualTo(reason != null);
         assertThat(adopt().contains("stands=false")).isEqualTo(numbers.contains("3"));
@@ -137,7 +137,7 @@ class MigrationStagesTest {
                 String.join(
                         "\0", "java", "-cp", "matriarch.jar", "io.matriarch.cli.Start", "server", zooCfg.toString()));
 
-        assertThat(String.join(" ", stages().findValuesAsText("number"))).isEqualTo(numbers);
+        assertThat(String.join(" ", stages().findValuesAsString("number"))).isEqualTo(numbers);
         assertThat(adopt()).contains("Start ZooKeeper").doesNotContain("Stop ZooKeeper");
         assertThat(adopt().contains("Allow this server to lead")).isEqualTo(numbers.contains("3"));
     }
@@ -153,10 +153,10 @@ class MigrationStagesTest {
 
     private static void run(JsonNode steps, String start) {
         JsonNode step = steps.findParents("what").stream()
-                .filter(each -> each.get("what").asText().startsWith(start))
+                .filter(each -> each.get("what").asString().startsWith(start))
                 .findFirst()
                 .orElseThrow();
-        ProcessCommand.shell(step.get("command").asText()).run().checked();
+        ProcessCommand.shell(step.get("command").asString()).run().checked();
     }
 
     private JsonNode stages() throws IOException {

@@ -2,8 +2,6 @@ package io.matriarch.cli.adopt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.matriarch.cli.check.CheckText;
 import io.matriarch.cli.check.ServerCheck;
 import io.matriarch.cli.ensemble.QuorumStores;
@@ -27,6 +25,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** {@code adopt} carries over the defaults of the ZooKeeper release that it finds. */
 @VerifyTier
@@ -63,7 +63,7 @@ class ReleaseDefaultsTest {
 
         JsonNode report = adopt("zk");
 
-        assertThat(report.path("release").asText()).isEqualTo(release);
+        assertThat(report.path("release").asString()).isEqualTo(release);
         for (String field : List.of("differences", "flags", "steps")) {
             String text = report.path(field).toString();
             assertThat(text.contains("multiRead.maxOps=1000")).as(text).isEqualTo(limitsReads);
@@ -115,7 +115,7 @@ class ReleaseDefaultsTest {
     void theLastStepEnablesTheSessionSecret_andARollbackThenStartsByUndoingThat() throws Exception {
         install("3.9.5");
         JsonNode before = adopt("zk");
-        assertThat(before.path("steps").findValuesAsText("what"))
+        assertThat(before.path("steps").findValuesAsString("what"))
                 .last()
                 .asString()
                 .contains("matriarch.session.secretFile");
@@ -138,17 +138,17 @@ class ReleaseDefaultsTest {
         }
 
         for (JsonNode step : adopt("zk").path("steps")) {
-            if (step.path("what").asText().startsWith("Stop ZooKeeper")) {
+            if (step.path("what").asString().startsWith("Stop ZooKeeper")) {
                 break;
             }
-            shell(step.path("command").asText());
+            shell(step.path("command").asString());
         }
 
         assertThat(Files.readAllLines(zooCfg)).contains("clientPort=2181", NO_ADMIN_PORT, "multiRead.maxOps=1000");
         assertThat(shell(". " + zooCfg.resolveSibling("java.env") + "; echo $SERVER_JVMFLAGS"))
                 .isEqualToIgnoringNewLines("-Xmx300m " + CONTAINERS);
         JsonNode again = adopt("zk");
-        assertThat(again.path("steps").get(0).path("what").asText()).startsWith("Stop ZooKeeper");
+        assertThat(again.path("steps").get(0).path("what").asString()).startsWith("Stop ZooKeeper");
         assertThat(again.path("check").path("ports").toString())
                 .contains(":2181")
                 .doesNotContain(":8080");
@@ -159,7 +159,7 @@ class ReleaseDefaultsTest {
         install("3.10.0");
         script = null;
 
-        assertThat(adopt("zk").path("steps").findValuesAsText("command"))
+        assertThat(adopt("zk").path("steps").findValuesAsString("command"))
                 .anyMatch(command -> command.contains(CONTAINERS + "' matriarch server"))
                 .noneMatch(command -> command.contains("java.env"));
     }

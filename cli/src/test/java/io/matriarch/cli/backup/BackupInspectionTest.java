@@ -4,8 +4,6 @@ import static io.matriarch.backup.agent.TestDisk.contentOf;
 import static io.matriarch.cli.backup.BackupRun.expect;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.matriarch.backup.agent.ScriptedHistory;
 import io.matriarch.backup.agent.TestDisk;
 import io.matriarch.backup.archive.BackupManifest;
@@ -20,6 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** {@code --list} and {@code --verify} on a backup with two ranges, and on damaged versions of it. */
 @VerifyTier
@@ -53,7 +53,7 @@ class BackupInspectionTest {
         JsonNode first = new ObjectMapper()
                 .readTree(
                         expect(0, "--list", root, "--json").lines().findFirst().orElseThrow());
-        assertThat(first.path("last").asText()).isEqualTo("0x200000004");
+        assertThat(first.path("last").asString()).isEqualTo("0x200000004");
         assertThat(contentOf(root)).isEqualTo(before);
     }
 

@@ -3,7 +3,6 @@ package io.matriarch.cli.check;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.matriarch.admin.batch.BatchClient;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.Network;
@@ -57,6 +56,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Triggers each restriction, follows its way out, and compares the list with the manual. */
 @VerifyTier
@@ -98,7 +98,7 @@ class LimitChecksTest {
             assertThat(new JsonMapper()
                             .readTree(CheckJson.of(check))
                             .get("limits")
-                            .findValuesAsText("id"))
+                            .findValuesAsString("id"))
                     .containsExactlyInAnyOrderElementsOf(ids);
             StringWriter text = new StringWriter();
             new CheckText(new PrintWriter(text)).print(check);
@@ -214,6 +214,25 @@ class LimitChecksTest {
                 LoadProcess.run(ConfigSource.of(zooCfg()), new ServerHeap(128L << 20, "test"), progress::add);
         assertThat(larger.start().database().znodes()).isEqualTo(204);
         assertThat(progress).isNotEmpty();
+    }
+
+    @Test
+    void truncatedResultOfTheLoad_isAFailedLoad() {
+        ServerJvm jvm = new ServerJvm() {
+            @Override
+            public Process start(String mainClass) throws IOException {
+                return new ProcessBuilder("echo", "result {").start();
+            }
+
+            @Override
+            public String failure(String output) {
+                return "no result: " + output;
+            }
+        };
+
+        TrialLoad load = LoadProcess.run(jvm, new ServerHeap(128L << 20, "test"), records -> {});
+
+        assertThat(load.start().refusal()).startsWith("no result");
     }
 
     @Test

@@ -2,8 +2,6 @@ package io.matriarch.cli.dev;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.matriarch.cli.Start;
 import io.matriarch.cli.ensemble.StatusCommand;
 import io.matriarch.harness.process.ChildProcess;
@@ -22,6 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 @Timeout(180)
 @VerifyTier
@@ -46,10 +46,10 @@ class DevCommandTest {
         try (ChildProcess dev = dev("--port=0", "--json").start()) {
             JsonNode ready = new JsonMapper().readTree(dev.awaitLine("\"console\""));
             try (InputStream page =
-                    URI.create(ready.path("console").asText()).toURL().openStream()) {
+                    URI.create(ready.path("console").asString()).toURL().openStream()) {
                 assertThat(page).asString(StandardCharsets.UTF_8).contains("<html");
             }
-            String first = ready.path("servers").asText().split(",", 2)[0];
+            String first = ready.path("servers").asString().split(",", 2)[0];
             StringWriter status = new StringWriter();
             new CommandLine(new StatusCommand()).setOut(new PrintWriter(status)).execute("--servers", first);
             assertThat(status.toString()).contains("3 of 3 voters serving");

@@ -2,8 +2,6 @@ package io.matriarch.cli.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.matriarch.backup.archive.ApacheDirectory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -16,6 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** {@code matriarch log} on a directory of Apache's, whole and with planted damage (DISK-2.4, DISK-2.5, DISK-9). */
 class LogCommandTest {
@@ -68,11 +68,11 @@ class LogCommandTest {
         plain();
         Outcome outcome = log("--json", "--data", "--from", "3", "--to", "3", dir);
         JsonNode line = new JsonMapper().readTree(outcome.out().get(0));
-        assertThat(line.get("kind").asText()).isEqualTo("transaction");
-        assertThat(line.get("zxid").asText()).isEqualTo("0x3");
-        assertThat(line.get("path").asText()).isEqualTo("/a1");
+        assertThat(line.get("kind").asString()).isEqualTo("transaction");
+        assertThat(line.get("zxid").asString()).isEqualTo("0x3");
+        assertThat(line.get("path").asString()).isEqualTo("/a1");
         assertThat(line.get("offset").asLong()).isEqualTo(138);
-        assertThat(line.get("acl").get(0).asText()).isEqualTo("world:anyone:cdrwa");
+        assertThat(line.get("acl").get(0).asString()).isEqualTo("world:anyone:cdrwa");
         assertThat(line.get("dataBytes").asInt()).isEqualTo(2);
     }
 

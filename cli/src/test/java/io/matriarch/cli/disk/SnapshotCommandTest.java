@@ -2,8 +2,6 @@ package io.matriarch.cli.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.matriarch.backup.archive.ApacheDirectory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -18,6 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** {@code matriarch snapshot} on a directory of Apache's, whole and with planted damage (DISK-5). */
 class SnapshotCommandTest {
@@ -71,7 +71,7 @@ class SnapshotCommandTest {
             lines.add(new JsonMapper().readTree(line));
         }
         assertThat(lines)
-                .filteredOn(line -> line.get("kind").asText().equals("znode"))
+                .filteredOn(line -> line.get("kind").asString().equals("znode"))
                 .hasSize(103);
         assertThat(lines.get(lines.size() - 1).get("znodes").asInt()).isEqualTo(103);
     }

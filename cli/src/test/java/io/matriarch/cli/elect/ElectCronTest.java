@@ -5,8 +5,6 @@ import static io.matriarch.cli.elect.ElectFixture.IDLE;
 import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.matriarch.harness.process.ProcessCommand;
 import io.matriarch.junit.VerifyTier;
 import java.io.PrintWriter;
@@ -28,6 +26,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** {@code elect --cron} and {@code --no-wait}. Jobs catch up on past years, so that no test waits for a scheduled time. */
 @Timeout(120)
@@ -92,8 +92,8 @@ class ElectCronTest {
         first.status();
 
         JsonNode runs = new ObjectMapper().readTree(leader("--json")).path("runs");
-        assertThat(runs.findValuesAsText("exitCode")).containsExactly("0", "7", "0");
-        assertThat(runs.findValuesAsText("outcome")).containsExactly("done", "failed", "done");
+        assertThat(runs.findValuesAsString("exitCode")).containsExactly("0", "7", "0");
+        assertThat(runs.findValuesAsString("outcome")).containsExactly("done", "failed", "done");
         assertThat(leader())
                 .containsPattern((newYear.getYear() - 1) + "-01-01 00:00:00 .* failed +7 +process \\d+ on ");
     }

@@ -3,8 +3,6 @@ package io.matriarch.cli.elect;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.matriarch.candidate.Candidacy;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.testkit.TestEnsemble;
@@ -26,6 +24,8 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** {@code elect --http} without a command never cuts short a lease that it has reported. */
 @Timeout(120)

@@ -2,17 +2,15 @@ package io.matriarch.cli.ensemble;
 
 import static io.matriarch.harness.await.Await.await;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** A run of {@code ensemble verify --json} on another thread. */
 final class BackgroundVerify implements AutoCloseable {
@@ -38,7 +36,7 @@ final class BackgroundVerify implements AutoCloseable {
         return text.substring(0, text.lastIndexOf('\n') + 1)
                 .lines()
                 .map(BackgroundVerify::parse)
-                .filter(line -> line.path("kind").asText().equals(kind))
+                .filter(line -> line.path("kind").asString().equals(kind))
                 .toList();
     }
 
@@ -64,11 +62,7 @@ final class BackgroundVerify implements AutoCloseable {
     }
 
     private static JsonNode parse(String line) {
-        try {
-            return MAPPER.readTree(line);
-        } catch (JsonProcessingException e) {
-            throw new UncheckedIOException(e);
-        }
+        return MAPPER.readTree(line);
     }
 
     @Override

@@ -2,8 +2,6 @@ package io.matriarch.cli.ensemble;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.discovery.ClassicEnsemble;
 import io.matriarch.cli.explain.ExplainCommand;
@@ -25,6 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The commands against ensembles whose server lines have no client addresses. */
 @Timeout(120)
@@ -54,7 +54,7 @@ class DiscoveryTest {
                 new ClassicEnsemble(directory, true, List.of(1, 2, 3).subList(0, withoutPeer))) {
             String one = ensemble.address(1);
             JsonNode status = status(one);
-            assertThat(status.path("servers").findValuesAsText("sid")).containsExactly("1", "2", "3");
+            assertThat(status.path("servers").findValuesAsString("sid")).containsExactly("1", "2", "3");
             assertThat(status.path("servingVoters").asInt()).isEqualTo(3);
             assertThat(status.path("warnings").toString()).doesNotContain("lags");
             assertThat(run("safe-to-stop", "2", "--servers", one)).startsWith("yes");
@@ -80,7 +80,7 @@ class DiscoveryTest {
                     .clientAddress(third.host(), third.port())
                     .build())) {
                 assertThat(stranger.awaitServing(Duration.ofSeconds(60))).isTrue();
-                assertThat(status(ensemble.address(1)).at("/servers/2/failure").asText())
+                assertThat(status(ensemble.address(1)).at("/servers/2/failure").asString())
                         .contains("another server");
             }
         }
@@ -99,8 +99,8 @@ class DiscoveryTest {
     void serversWithoutConfAreIdentifiedOnOneHost() throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.start(3, settings -> settings.fourLetterWords(List.of("srvr")))) {
             JsonNode servers = status(ensemble.connectString()).path("servers");
-            assertThat(servers.findValuesAsText("sid")).containsExactly("1", "2", "3");
-            assertThat(servers.findValuesAsText("address"))
+            assertThat(servers.findValuesAsString("sid")).containsExactly("1", "2", "3");
+            assertThat(servers.findValuesAsString("address"))
                     .isEqualTo(ensemble.servers().stream()
                             .map(TestServer::connectString)
                             .toList());
@@ -132,7 +132,7 @@ class DiscoveryTest {
                     "server.1=127.0.0.1:1:2\nserver.2=127.0.0.1:3:4\nserver.3=127.0.0.1:5:6\nclientPort="
                             + ensemble.server(1).clientPort());
             JsonNode status = new JsonMapper().readTree(run("status", "--json", "--config", config.toString()));
-            assertThat(status.path("servers").findValuesAsText("sid")).containsExactly("1");
+            assertThat(status.path("servers").findValuesAsString("sid")).containsExactly("1");
         }
     }
 }

@@ -4,7 +4,6 @@ import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.FourLetterWord;
 import io.matriarch.admin.connection.Network;
@@ -28,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
 
 /** Follows a full tree to ZooKeeper's client, the metrics, the status command and the console. */
 @Timeout(120)

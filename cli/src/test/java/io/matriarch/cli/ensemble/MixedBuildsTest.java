@@ -2,8 +2,6 @@ package io.matriarch.cli.ensemble;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.matriarch.admin.discovery.EnsembleReport;
 import io.matriarch.admin.discovery.Reports;
 import io.matriarch.admin.status.StatusJson;
@@ -13,6 +11,8 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Checks the status of an ensemble with a ZooKeeper server, a 0.1.0 snapshot and a later build. */
 class MixedBuildsTest {
@@ -53,10 +53,12 @@ class MixedBuildsTest {
         JsonNode servers = new JsonMapper()
                 .readTree(new StatusJson().of(ensemble, null, List.of()))
                 .path("servers");
-        assertThat(servers.findValuesAsText("version")).containsExactly(ZOOKEEPER, OLD, NEW);
-        assertThat(servers.findValuesAsText("release")).containsExactly("3.9.5", "0.1.0-SNAPSHOT", "0.2.0-SNAPSHOT");
-        assertThat(servers.findValuesAsText("commit")).containsExactly("null", "null", COMMIT);
-        assertThat(servers.findValuesAsText("commitDate")).containsExactly("null", "null", "2027-01-05T14:30:00Z");
-        assertThat(servers.findValuesAsText("modified")).containsExactly("false", "false", "true");
+        assertThat(servers.findValuesAsString("version")).containsExactly(ZOOKEEPER, OLD, NEW);
+        assertThat(servers.findValuesAsString("release")).containsExactly("3.9.5", "0.1.0-SNAPSHOT", "0.2.0-SNAPSHOT");
+        assertThat(servers.findValues("commit")).map(JsonNode::stringValue).containsExactly(null, null, COMMIT);
+        assertThat(servers.findValues("commitDate"))
+                .map(JsonNode::stringValue)
+                .containsExactly(null, null, "2027-01-05T14:30:00Z");
+        assertThat(servers.findValuesAsString("modified")).containsExactly("false", "false", "true");
     }
 }

@@ -2,8 +2,6 @@ package io.matriarch.cli.ensemble;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.matriarch.harness.client.RawConnection;
 import io.matriarch.harness.ensemble.Background;
 import io.matriarch.junit.VerifyTier;
@@ -22,6 +20,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 @Timeout(120)
 @VerifyTier
@@ -73,10 +73,10 @@ class TopCommandTest {
             JsonNode load = new JsonMapper().readTree(out.toString());
             assertThat(load.path("servers")).hasSize(3);
             assertThat(load.at("/total/watches").asInt()).isEqualTo(30);
-            assertThat(load.at("/paths/0/name").asText()).isEqualTo("/hot");
-            assertThat(load.at("/clients/0/server").asText())
+            assertThat(load.at("/paths/0/name").asString()).isEqualTo("/hot");
+            assertThat(load.at("/clients/0/server").asString())
                     .isEqualTo(ensemble.server(2).connectString());
-            assertThat(load.at("/clients/0/session").asText()).startsWith("0x2");
+            assertThat(load.at("/clients/0/session").asString()).startsWith("0x2");
 
             ensemble.kill(2);
             assertThat(run(
@@ -108,7 +108,7 @@ class TopCommandTest {
                 }
             }
             JsonNode load = new JsonMapper().readTree(out.toString());
-            assertThat(load.at("/hosts/0/name").asText()).isEqualTo("127.0.0.1");
+            assertThat(load.at("/hosts/0/name").asString()).isEqualTo("127.0.0.1");
             assertThat(load.at("/hosts/0/requestsPerSecond").asDouble())
                     .isGreaterThan(2 * load.at("/clients/0/requestsPerSecond").asDouble());
         }

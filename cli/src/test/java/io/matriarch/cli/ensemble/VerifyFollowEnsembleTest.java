@@ -2,7 +2,6 @@ package io.matriarch.cli.ensemble;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.Network;
 import io.matriarch.admin.discovery.EnsembleMembers;
@@ -30,6 +29,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** {@code ensemble verify --for} against in-process servers. */
 @Timeout(120)
@@ -53,7 +53,7 @@ class VerifyFollowEnsembleTest {
             int joins = run.all("joined").size();
             int losses = run.all("disconnected").size();
             ensemble.servers().stream().filter(TestServer::isRunning).forEach(TestServer::kill);
-            assertThat(run.awaitLine("disconnected", losses + 2).path("why").asText())
+            assertThat(run.awaitLine("disconnected", losses + 2).path("why").asString())
                     .contains("no leader found");
             ensemble.servers().forEach(TestServer::start);
             run.awaitLine("joined", joins + 1);
@@ -78,7 +78,7 @@ class VerifyFollowEnsembleTest {
                     ? ZooDefs.Ids.OPEN_ACL_UNSAFE
                     : List.of(new ACL(ZooDefs.Perms.WRITE, ZooDefs.Ids.ANYONE_ID_UNSAFE));
             create(ensemble.leader(), "/a", MARK, new ArrayList<>(acl));
-            assertThat(run.awaitLine("digestDifference", 1).path("outcome").asText())
+            assertThat(run.awaitLine("digestDifference", 1).path("outcome").asString())
                     .isEqualTo(outcome);
             ZooKeeper client = new ZooKeeper(ensemble.connectString(), 30_000, event -> {});
             try {
@@ -87,7 +87,8 @@ class VerifyFollowEnsembleTest {
                 client.close();
             }
             if (isReadable) {
-                assertThat(run.awaitLine("difference", 1).path("path").asText()).isEqualTo("/a");
+                assertThat(run.awaitLine("difference", 1).path("path").asString())
+                        .isEqualTo("/a");
                 run.awaitLine("joined", 2);
             }
             assertThat(run.stop().at("/differences/" + outcome).asLong()).isEqualTo(1);

@@ -2,7 +2,6 @@ package io.matriarch.cli.ensemble;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.matriarch.cli.ensemble.FakeLeader.Script;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.TreeListener;
@@ -25,6 +24,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** {@code ensemble verify --for} against scripted leaders. */
 @Timeout(60)
@@ -52,7 +52,7 @@ class VerifyFollowTest {
             assertThat(numbers(summary, "leaderChanges", "rejoins", "transactions", "compared", "matched", "gaps"))
                     .containsExactly(1L, 2L, 3L, 3L, 2L, 0L);
             assertThat(summary.at("/differences/passing").asLong()).isEqualTo(1);
-            assertThat(summary.at("/firstDifferences/0/first").asText()).isEqualTo("0x200000002");
+            assertThat(summary.at("/firstDifferences/0/first").asString()).isEqualTo("0x200000002");
         }
     }
 
@@ -62,14 +62,14 @@ class VerifyFollowTest {
         try (FakeLeader leader = new FakeLeader(first);
                 BackgroundVerify run = follow(leader)) {
             JsonNode difference = run.awaitLine("digestDifference", 1);
-            assertThat(difference.path("outcome").asText()).isEqualTo("undecided");
+            assertThat(difference.path("outcome").asString()).isEqualTo("undecided");
             assertThat(difference.path("transactions").asLong()).isEqualTo(2);
             for (QuorumPacket packet : List.of(create(2, 4, 5), create(2, 5, 9), create(2, 6, 5))) {
                 leader.send(packet);
             }
             JsonNode later = run.awaitLine("digestDifference", 2);
-            assertThat(later.path("first").asText()).isEqualTo("0x200000005");
-            assertThat(later.path("outcome").asText()).isEqualTo("passing");
+            assertThat(later.path("first").asString()).isEqualTo("0x200000005");
+            assertThat(later.path("outcome").asString()).isEqualTo("passing");
             assertThat(requested(leader)).hasSize(1);
         }
     }
@@ -84,12 +84,12 @@ class VerifyFollowTest {
                 BackgroundVerify run =
                         new BackgroundVerify("--config", leader.config(directory), "--for", "2s", "--leader-only")) {
             assertThat(run.awaitExit()).as("%s", run).isEqualTo(2);
-            assertThat(run.awaitLine("truncated", 1).path("zxid").asText()).isEqualTo("0x200000002");
+            assertThat(run.awaitLine("truncated", 1).path("zxid").asString()).isEqualTo("0x200000002");
             assertThat(requested(leader)).containsExactly(Zxid.NONE, Zxid.of(2, 2), Zxid.NONE);
             assertThat(run.awaitLine("digest", 1).path("equal").asBoolean()).isTrue();
             assertThat(numbers(run.awaitLine("summary", 1), "transactions", "differences/undecided"))
                     .containsExactly(3L, 1L);
-            assertThat(run.lastLine().path("kind").asText()).isEqualTo("result");
+            assertThat(run.lastLine().path("kind").asString()).isEqualTo("result");
         }
     }
 

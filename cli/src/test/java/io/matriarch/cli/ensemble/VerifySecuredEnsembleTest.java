@@ -152,7 +152,7 @@ class VerifySecuredEnsembleTest {
                 Files.copy(untrusted.file(), store, StandardCopyOption.REPLACE_EXISTING);
                 first.breakConnections();
                 second.breakConnections();
-                assertThat(run.awaitLine("disconnected", 2).path("why").asText())
+                assertThat(run.awaitLine("disconnected", 2).path("why").asString())
                         .contains("trust store");
                 Files.copy(trusted, store, StandardCopyOption.REPLACE_EXISTING);
                 run.awaitLine("joined", 2);

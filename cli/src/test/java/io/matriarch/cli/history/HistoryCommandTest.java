@@ -4,8 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.matriarch.backup.archive.ApacheDirectory;
 import io.matriarch.cli.Main;
 import io.matriarch.cli.restore.RestoreCommand;
@@ -42,6 +40,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 @Timeout(180)
 @VerifyTier
@@ -115,11 +115,11 @@ class HistoryCommandTest {
         List<String> found = new ArrayList<>();
         for (String line : out.lines().toList()) {
             JsonNode node = new JsonMapper().readTree(line);
-            if (node.path("type").asText().equals(type)) {
+            if (node.path("type").asString().equals(type)) {
                 found.add(String.join(
                                 " ",
                                 Stream.of(fields.split(" "))
-                                        .map(field -> node.at("/" + field).asText(""))
+                                        .map(field -> node.at("/" + field).asString(""))
                                         .toList())
                         .strip());
             }

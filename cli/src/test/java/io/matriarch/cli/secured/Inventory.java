@@ -1,7 +1,5 @@
 package io.matriarch.cli.secured;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.matriarch.cli.Launchers;
 import io.matriarch.wire.client.OpCode;
 import java.io.IOException;
@@ -16,6 +14,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.platform.commons.support.ReflectionSupport;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Lists what the product offers, from its command tree, its sources and its manual, in the form of {@link Covers}. */
 final class Inventory {
@@ -66,10 +66,10 @@ final class Inventory {
                 .readTree(read("console/src/main/resources/io/matriarch/console/openapi.json"))
                 .get("paths");
         List<String> routes = new ArrayList<>();
-        paths.fieldNames()
-                .forEachRemaining(path -> paths.get(path)
-                        .fieldNames()
-                        .forEachRemaining(method -> routes.add(
+        paths.propertyNames()
+                .forEach(path -> paths.get(path)
+                        .propertyNames()
+                        .forEach(method -> routes.add(
                                 "console " + method.toUpperCase(Locale.ROOT) + " " + path.replace("{id}", "1"))));
         return routes;
     }

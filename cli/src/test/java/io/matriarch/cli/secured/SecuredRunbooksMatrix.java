@@ -7,7 +7,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.matriarch.harness.runbook.RunbookStep;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -28,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Executes each runbook on a new ensemble of each {@link SecurityMode}. The part "secured" of bin/release-check runs this class. */
 @ParameterizedClass(name = "{0}")
@@ -296,7 +296,7 @@ class SecuredRunbooksMatrix {
         ensemble.startServer(3);
         ensemble.awaitServing();
         String script = new JsonMapper()
-                .readTree(plan).get("steps").findValuesAsText("command").stream()
+                .readTree(plan).get("steps").findValuesAsString("command").stream()
                         .filter(command -> command.contains("matriarch ensemble"))
                         .map(command -> command.contains("ensemble status") ? command + " || [ $? = 1 ]" : command)
                         .distinct()

@@ -2,8 +2,6 @@ package io.matriarch.cli.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.testkit.TestServer;
 import io.matriarch.testkit.junit.Matriarch;
@@ -23,6 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The command as it is started: commands from arguments and from a pipe, exit codes, JSON. */
 @Matriarch
@@ -210,14 +210,14 @@ class ShellCommandTest {
         for (String line : out.toString().lines().toList()) {
             lines.add(new ObjectMapper().readTree(line));
         }
-        assertThat(lines.get(0).path("created").asText()).isEqualTo("/json");
+        assertThat(lines.get(0).path("created").asString()).isEqualTo("/json");
         assertThat(lines.get(1).path("stat").path("version").asInt()).isEqualTo(1);
-        assertThat(lines.get(2).path("base64").asText()).isEqualTo("/w==");
+        assertThat(lines.get(2).path("base64").asString()).isEqualTo("/w==");
         assertThat(lines.get(2).path("stat").path("dataLength").asInt()).isEqualTo(1);
         assertThat(lines).hasSize(3);
         JsonNode error = new ObjectMapper().readTree(err.toString());
-        assertThat(error.path("error").asText()).isEqualTo("NONODE");
-        assertThat(error.path("message").asText()).isEqualTo("line 4: Node does not exist: /none");
+        assertThat(error.path("error").asString()).isEqualTo("NONODE");
+        assertThat(error.path("message").asString()).isEqualTo("line 4: Node does not exist: /none");
     }
 
     @Test

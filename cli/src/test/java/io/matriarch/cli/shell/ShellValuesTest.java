@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.TextNode;
 import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.testkit.TestServer;
@@ -20,6 +19,7 @@ import java.util.StringJoiner;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * Checks with generated values that the shell stores what was typed, or reports why it does not.
@@ -258,10 +258,10 @@ class ShellValuesTest {
         for (int left = random.nextInt(4); left > 0; left--) {
             String value = switch (random.nextInt(depth == 0 ? 2 : 3)) {
                 case 0 -> Integer.toString(random.nextInt());
-                case 1 -> new TextNode(text()).toString();
+                case 1 -> new StringNode(text()).toString();
                 default -> json(depth - 1);
             };
-            json.add(isObject ? new TextNode(text()) + ":" + gap + value : value);
+            json.add(isObject ? new StringNode(text()) + ":" + gap + value : value);
         }
         return json.toString();
     }

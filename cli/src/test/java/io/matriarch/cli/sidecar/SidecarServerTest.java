@@ -4,7 +4,6 @@ import static io.matriarch.cli.sidecar.StreamClient.clock;
 import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.matriarch.admin.http.LocalUsers;
 import io.matriarch.candidate.ElectionSession;
 import io.matriarch.candidate.HeldLock;
@@ -36,6 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
 
 /** The streaming API, with a real server and real sockets. */
 @Timeout(90)
@@ -130,7 +130,7 @@ class SidecarServerTest {
         for (String route : List.of("/election", "/lock")) {
             StreamClient refused = get(route + "?path=/e");
             assertThat(refused.status).contains("403");
-            assertThat(refused.await("failed").path("reason").asText()).contains("--allow-user");
+            assertThat(refused.await("failed").path("reason").asString()).contains("--allow-user");
         }
         server.close();
         listen(LocalUsers.only(LocalUsers.owners()));
@@ -161,7 +161,7 @@ class SidecarServerTest {
         while (!waiting.has("leader")) {
             waiting = second.next();
         }
-        assertThat(waiting.at("/leader/data").asText()).isEqualTo("a\"b;\nü");
+        assertThat(waiting.at("/leader/data").asString()).isEqualTo("a\"b;\nü");
 
         first.close();
         assertThat(second.await("leading").get("fencingToken").asLong()).isGreaterThan(token);
@@ -191,7 +191,7 @@ class SidecarServerTest {
         }
         // The client reads its buffered lines only afterward, like a paused service.
         long handoverMillis = leadsAt.get();
-        while (!client.next().get("state").asText().equals(end)) {
+        while (!client.next().get("state").asString().equals(end)) {
             assertThat(client.validUntil).isLessThanOrEqualTo(handoverMillis);
         }
         assertThat(client.validUntil).isLessThanOrEqualTo(handoverMillis);
@@ -221,7 +221,7 @@ class SidecarServerTest {
             client.heartbeat(Long.toString(clock()));
             client.heartbeat("drained " + (token - 1));
             line = client.next();
-            assertThat(line.get("state").asText()).isEqualTo("leading");
+            assertThat(line.get("state").asString()).isEqualTo("leading");
         }
         assertThat(leadsAt).isNotDone();
         client.heartbeat("drained " + token);
@@ -233,13 +233,13 @@ class SidecarServerTest {
     void eachLeaderIsLoggedOnce_andAnElectionIsExportedWhileItHasAStream() throws Exception {
         String port = log.remove(0).replaceAll(".* ", "");
         StreamClient first = get("/election?path=/a%22b");
-        String firstToken = first.await("leading").get("fencingToken").asText();
+        String firstToken = first.await("leading").get("fencingToken").asString();
         StreamClient second = get("/election?path=/a%22b");
         second.await("waiting");
         get("/lock?path=/lock").await("leading");
         await().until(() -> !log.isEmpty());
         first.close();
-        String secondToken = second.await("leading").get("fencingToken").asText();
+        String secondToken = second.await("leading").get("fencingToken").asString();
         await().until(() -> log.size() > 2);
         log.removeIf(line -> line.contains("stepped down"));
         assertThat(log)
@@ -293,7 +293,7 @@ class SidecarServerTest {
         StreamClient second = get("/election?path=/e");
         get("/election?path=/f");
         StreamClient rejected = get("/election?path=/g");
-        assertThat(rejected.await("failed").get("reason").asText()).contains("--max-connections");
+        assertThat(rejected.await("failed").get("reason").asString()).contains("--max-connections");
         assertThat(rejected.next()).isNull();
         first.close();
         second.await("leading");
@@ -316,7 +316,7 @@ class SidecarServerTest {
     void aSuspendedServiceRejoinsWithItsNextHeartbeat() throws Exception {
         StreamClient client = post("/election?path=/e");
         long token = client.await("leading").get("fencingToken").asLong();
-        while (!client.next().get("state").asText().equals("suspended")) {
+        while (!client.next().get("state").asString().equals("suspended")) {
             assertThat(client.validUntil).isLessThanOrEqualTo(clock() + TIMEOUT.toMillis() / 2);
         }
         assertThat(client.await("leading").get("fencingToken").asLong()).isGreaterThan(token);
@@ -338,7 +338,7 @@ class SidecarServerTest {
                 .isEmpty();
 
         ensemble.kill(1);
-        assertThat(waiter.await("lost").get("reason").asText()).contains("not renewed");
+        assertThat(waiter.await("lost").get("reason").asString()).contains("not renewed");
         assertThat(waiter.next()).isNull();
         ensemble.restart(1);
     }
@@ -366,7 +366,7 @@ class SidecarServerTest {
         try (StreamClient client =
                 new StreamClient(server, request + " HTTP/1.1" + (header == null ? "" : "\r\n" + header))) {
             assertThat(client.status).contains(status);
-            assertThat(client.await("failed").get("reason").asText()).contains(fact);
+            assertThat(client.await("failed").get("reason").asString()).contains(fact);
         }
     }
 }

@@ -1,7 +1,5 @@
 package io.matriarch.cli.sidecar;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -9,6 +7,8 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** A service's end of one request to a sidecar. It sends heartbeats only while a test waits for a line. */
 final class StreamClient implements AutoCloseable {
@@ -57,7 +57,7 @@ final class StreamClient implements AutoCloseable {
 
     JsonNode await(String state) throws IOException {
         for (JsonNode update = next(); update != null; update = next()) {
-            if (update.get("state").asText().equals(state)) {
+            if (update.get("state").asString().equals(state)) {
                 return update;
             } else if (hasHeartbeats) {
                 heartbeat(Long.toString(clock()));

@@ -1,9 +1,9 @@
 package io.matriarch.console.candidates;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.admin.leader.CandidateZnode;
 import io.matriarch.console.znode.ZnodeJson;
 import io.matriarch.wire.text.Hex;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The API's form of a candidate. */
 public final class CandidateJson {

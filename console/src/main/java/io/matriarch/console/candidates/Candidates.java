@@ -1,8 +1,5 @@
 package io.matriarch.console.candidates;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.admin.leader.CandidateZnode;
 import io.matriarch.admin.leader.ElectionQueue;
 import io.matriarch.admin.leader.ElectionSearch;
@@ -25,6 +22,9 @@ import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Finds leader elections among clients in the tree, and records the leaders that this process observes. */
 public final class Candidates {
@@ -34,7 +34,7 @@ public final class Candidates {
     private static final int MAX_LEADERSHIPS = 200;
     private static final long SEARCH_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    private final JsonMapper mapper = new JsonMapper();
+    private final JsonMapper mapper = JsonMapper.builderWithJackson2Defaults().build();
     /** Search results by session id, because ACLs give each caller a different view. */
     private final Map<Long, Found> found = new HashMap<>();
 

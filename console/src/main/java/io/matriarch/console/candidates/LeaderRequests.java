@@ -1,6 +1,5 @@
 package io.matriarch.console.candidates;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.admin.connection.Credentials;
 import io.matriarch.admin.leader.ControlResult;
 import io.matriarch.admin.leader.LeaderControl;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import org.apache.zookeeper.KeeperException;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Handles the API's requests to the leader of an election or a job. */
 public final class LeaderRequests {

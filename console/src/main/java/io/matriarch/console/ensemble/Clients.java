@@ -1,8 +1,5 @@
 package io.matriarch.console.ensemble;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.Credentials;
 import io.matriarch.admin.status.EnsembleOverview;
@@ -21,6 +18,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Lists connected clients, busiest first and the console itself last. The data comes from {@code cons} and {@code dump}. */
 public final class Clients {
@@ -41,7 +41,7 @@ public final class Clients {
     private final EnsembleMonitor monitor;
     private final SessionPool ownSessions;
     private final @Nullable PageServer server;
-    private final JsonMapper mapper = new JsonMapper();
+    private final JsonMapper mapper = JsonMapper.builderWithJackson2Defaults().build();
     private final CachedValue<Listing> listing = new CachedValue<>(2_000, this::read);
     private Map<String, Client> before = Map.of();
 

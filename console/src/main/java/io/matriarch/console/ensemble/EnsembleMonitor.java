@@ -1,9 +1,5 @@
 package io.matriarch.console.ensemble;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.FourLetterWord;
 import io.matriarch.admin.connection.Network;
@@ -25,6 +21,10 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Polls the servers for their status and election journals, on demand and at most about once per second. */
 public final class EnsembleMonitor {
@@ -93,23 +93,23 @@ public final class EnsembleMonitor {
         ObjectNode root = load.get().json(measure, limit);
         JsonNode ranked = root.path("paths");
         // The row of a subtree, /a/**, is checked like a child of /a.
-        List<String> readable = visible.ofRecent(ranked.findValuesAsText("name"));
+        List<String> readable = visible.ofRecent(ranked.findValuesAsString("name"));
         ArrayNode shown = root.putArray("paths");
         for (JsonNode row : ranked) {
-            if (readable.contains(row.path("name").asText())) {
+            if (readable.contains(row.path("name").asString(""))) {
                 shown.add(row);
             }
         }
         root.put("hiddenPaths", ranked.size() - shown.size());
         ArrayNode omissions = omissions(root, now);
-        if (root.path("restricted").asBoolean()) {
+        if (root.path("restricted").asBoolean(false)) {
             omissions.add(EnsembleLoad.RESTRICTION);
         }
         for (JsonNode missing : root.path("missing")) {
-            String server = missing.path("server").asText();
+            String server = missing.path("server").asString("");
             if (now.answering().stream().anyMatch(address -> address.toString().equals(server))) {
                 omissions.add(
-                        server + " is not included: " + missing.path("reason").asText() + ".");
+                        server + " is not included: " + missing.path("reason").asString("") + ".");
             }
         }
         return root;
@@ -192,7 +192,7 @@ public final class EnsembleMonitor {
         }
         JsonNode warnings = root.path("warnings");
         ArrayNode completed = root.putArray("warnings");
-        warnings.forEach(warning -> completed.add(shown.complete(warning.asText())));
+        warnings.forEach(warning -> completed.add(shown.complete(warning.asString(""))));
         root.put("atMicros", System.currentTimeMillis() * 1000);
         ArrayNode elections = past.list();
         root.set("lastElection", elections.isEmpty() ? null : elections.get(0));

@@ -1,6 +1,5 @@
 package io.matriarch.console.ensemble;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.discovery.ServerReport;
 import io.matriarch.admin.journal.ElectionHistory;
@@ -11,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import tools.jackson.databind.node.ArrayNode;
 
 /** Keeps a {@link ServerTimeline} for each server, for the chart in the overview. */
 final class EnsembleTimeline {

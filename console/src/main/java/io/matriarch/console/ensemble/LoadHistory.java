@@ -1,7 +1,5 @@
 package io.matriarch.console.ensemble;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -9,6 +7,8 @@ import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.function.ToDoubleBiFunction;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Load metrics for the last hour, as sampled by this process and reported as one value per minute. */
 final class LoadHistory {

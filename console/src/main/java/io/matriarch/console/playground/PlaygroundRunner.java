@@ -1,8 +1,5 @@
 package io.matriarch.console.playground;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.admin.journal.ElectionHistory;
 import io.matriarch.console.request.ApiException;
 import io.matriarch.core.port.TraceEvent;
@@ -22,6 +19,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Runs playground simulations, which use the real core in a simulated network, and reports their elections in the same form as real ones.
@@ -37,7 +37,7 @@ public final class PlaygroundRunner {
     /** Virtual time starts at 0 so that it cannot be mistaken for real time. */
     private static final long BEGIN_MICROS = 0;
 
-    private final JsonMapper mapper = new JsonMapper();
+    private final JsonMapper mapper = JsonMapper.builderWithJackson2Defaults().build();
 
     /**
      * Simulates an ensemble.
@@ -64,7 +64,7 @@ public final class PlaygroundRunner {
         root.put("complete", reached >= last + 5_000 && !journals.isFull());
         root.set("writes", ensemble.clients() == 0 ? null : journals.writes.json(reached));
         root.set("elections", elections);
-        String chosen = id == null ? elections.path(0).path("id").asText() : id;
+        String chosen = id == null ? elections.path(0).path("id").asString("") : id;
         root.set("election", electionHistory.election(chosen));
         return root;
     }

@@ -1,8 +1,8 @@
 package io.matriarch.console.playground;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Records the acknowledged writes of playground clients over time, and the longest gap between them. */
 final class WriteTimes {
@@ -24,7 +24,7 @@ final class WriteTimes {
         lastNanos = nanos;
         int slice = (int) (nanos / MILLI / SLICE_MILLIS);
         fill(slice + 1);
-        slices.set(slice, slices.get(slice).asInt() + 1);
+        slices.set(slice, slices.get(slice).asInt(0) + 1);
     }
 
     private void endGap(long nanos) {

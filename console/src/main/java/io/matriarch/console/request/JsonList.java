@@ -1,26 +1,28 @@
 package io.matriarch.console.request;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.wire.Bytes;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Parses a request body that is a JSON array of flat objects. It keeps only the expected fields of a bounded number of elements,
  * because a full tree can take 30 times the size of the body.
  */
 public final class JsonList {
-    private static final JsonMapper MAPPER = new JsonMapper(JsonFactory.builder()
-            .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
-            .build());
+    private static final JsonMapper MAPPER = JsonMapper.builder(JsonFactory.builderWithJackson2Defaults()
+                    .disable(JsonFactory.Feature.CANONICALIZE_PROPERTY_NAMES)
+                    .build())
+            .configureForJackson2()
+            .build();
 
     private JsonList() {}
 
@@ -44,19 +46,19 @@ public final class JsonList {
                 elements.add(converter.convert(element(parser, fields)));
             }
             return elements;
-        } catch (JsonProcessingException e) {
+        } catch (JacksonIOException e) {
+            throw ApiException.badRequest("The body has an invalid encoding: " + e.getOriginalMessage());
+        } catch (JacksonException e) {
             throw ApiException.badRequest("the body is not valid JSON: " + e.getOriginalMessage());
-        } catch (IOException e) {
-            throw ApiException.badRequest("The body has an invalid encoding: " + e.getMessage());
         }
     }
 
-    private static JsonNode element(JsonParser parser, Set<String> fields) throws IOException, ApiException {
+    private static JsonNode element(JsonParser parser, Set<String> fields) throws ApiException {
         if (parser.currentToken() != JsonToken.START_OBJECT) {
             throw ApiException.badRequest("Each element of the list must be a JSON object.");
         }
         ObjectNode element = MAPPER.createObjectNode();
-        for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+        for (String name = parser.nextName(); name != null; name = parser.nextName()) {
             boolean isScalar = parser.nextToken().isScalarValue();
             if (!fields.contains(name)) {
                 parser.skipChildren();

@@ -1,7 +1,5 @@
 package io.matriarch.console.stream;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.admin.connection.Credentials;
 import io.matriarch.console.access.SessionPool;
 import io.matriarch.console.znode.ChangeLog;
@@ -22,6 +20,8 @@ import org.apache.zookeeper.WatchedEvent;
 import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooKeeper;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Broadcasts the changes under one path to the streams of one caller. The servers check the caller's ACL permissions for each event.
@@ -37,7 +37,7 @@ final class Feed implements Watcher {
     private final List<Credentials> caller;
     private final String path;
     private final @Nullable ChangeLog past;
-    private final JsonMapper mapper = new JsonMapper();
+    private final JsonMapper mapper = JsonMapper.builderWithJackson2Defaults().build();
     private final RecentEvents kept;
     /** With the position at which each joined. A listener that comes from another server can be ahead of this feed. */
     private final Map<HttpStream, Position> listeners = new LinkedHashMap<>();

@@ -1,8 +1,5 @@
 package io.matriarch.console.stream;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.admin.connection.Credentials;
 import io.matriarch.admin.leader.CandidateZnode;
 import io.matriarch.admin.leader.ElectionQueue;
@@ -25,6 +22,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.apache.zookeeper.KeeperException;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Serves streams of server-sent events: znode changes, leader changes among candidates, and server elections. */
 public final class Streams {
@@ -37,7 +37,7 @@ public final class Streams {
     private final EnsembleMonitor monitor;
     private final Executor workers;
     private final @Nullable ChangeLog past;
-    private final JsonMapper mapper = new JsonMapper();
+    private final JsonMapper mapper = JsonMapper.builderWithJackson2Defaults().build();
     private final Feeds feeds;
     private final Semaphore freeStreams = new Semaphore(MAX_STREAMS);
     private final Set<HttpStream> open = ConcurrentHashMap.newKeySet();

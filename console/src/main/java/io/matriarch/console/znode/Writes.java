@@ -1,9 +1,5 @@
 package io.matriarch.console.znode;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.admin.batch.BatchClient;
 import io.matriarch.admin.batch.ChildPage;
 import io.matriarch.admin.batch.SubtreeDeletion;
@@ -37,6 +33,10 @@ import org.apache.zookeeper.proto.SetACLRequest;
 import org.apache.zookeeper.proto.SetDataRequest;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Handles the API's write requests. Updates and deletes carry the expected version to prevent lost updates; -1 matches any version. */
 public final class Writes {
@@ -56,7 +56,7 @@ public final class Writes {
     private static final Set<String> OP_FIELDS = Set.of("op", "path", "version", "data", "encoding");
     private static final Set<String> ACL_FIELDS = Set.of("scheme", "id", "perms");
 
-    private final JsonMapper mapper = new JsonMapper();
+    private final JsonMapper mapper = JsonMapper.builderWithJackson2Defaults().build();
     private final WriteLimit limit;
 
     public Writes(WriteLimit limit) {
@@ -221,15 +221,16 @@ public final class Writes {
     }
 
     private static Op op(JsonNode one) throws ApiException {
-        String path = one.path("path").asText();
+        String path = text(one, "path");
         RequestParameters.requirePath(path);
-        boolean isCreation = one.path("op").asText().equals("create");
-        if (!isCreation && !one.path("version").canConvertToInt()) {
+        boolean isCreation = text(one, "op").equals("create");
+        JsonNode expected = one.path("version");
+        if (!isCreation && !(expected.isNumber() && expected.asIntOpt().isPresent())) {
             throw ApiException.badRequest(
                     "an operation on " + path + " has no version: pass the expected version, or -1 for any");
         }
-        int version = one.path("version").asInt();
-        return switch (one.path("op").asText()) {
+        int version = expected.asInt(0);
+        return switch (text(one, "op")) {
             case "create" -> Op.create(path, data(one), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             case "set" -> Op.setData(path, data(one), version);
             case "delete" -> Op.delete(path, version);
@@ -239,9 +240,9 @@ public final class Writes {
     }
 
     private static byte[] data(JsonNode one) throws ApiException {
-        String text = one.path("data").asText();
+        String text = text(one, "data");
         try {
-            return one.path("encoding").asText().equals("base64")
+            return text(one, "encoding").equals("base64")
                     ? Base64.getDecoder().decode(text)
                     : text.getBytes(StandardCharsets.UTF_8);
         } catch (IllegalArgumentException e) {
@@ -250,12 +251,16 @@ public final class Writes {
     }
 
     private static ACL acl(JsonNode one) throws ApiException {
-        String letters = one.path("perms").asText();
+        String letters = text(one, "perms");
         if (letters.chars().anyMatch(letter -> Permission.LETTERS.indexOf(letter) < 0)) {
             throw ApiException.badRequest("perms may contain only the letters cdrwa");
         }
-        return new ACL(
-                Permission.bits(letters),
-                new Id(one.path("scheme").asText(), one.path("id").asText()));
+        return new ACL(Permission.bits(letters), new Id(text(one, "scheme"), text(one, "id")));
+    }
+
+    /** Returns "" for a missing field, and "null" for a JSON null, so that null is not accepted as an empty set of permissions. */
+    private static String text(JsonNode one, String field) {
+        JsonNode value = one.path(field);
+        return value.isNull() ? "null" : value.asString("");
     }
 }

@@ -1,9 +1,5 @@
 package io.matriarch.console.znode;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.admin.connection.Credentials;
 import io.matriarch.console.request.ApiException;
 import io.matriarch.server.admin.PageServer;
@@ -22,6 +18,10 @@ import java.util.function.LongConsumer;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The {@code history} endpoint: past changes to a subtree, from the log of the server that hosts the console. */
 public final class ZnodeHistory {

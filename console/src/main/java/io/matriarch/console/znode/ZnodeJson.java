@@ -1,6 +1,5 @@
 package io.matriarch.console.znode;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.wire.text.Hex;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -8,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Converts znodes to the API's JSON fields. Zxids and session ids are strings because many JSON parsers lack 64-bit integers. */
 public final class ZnodeJson {

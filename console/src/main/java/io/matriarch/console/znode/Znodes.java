@@ -1,8 +1,5 @@
 package io.matriarch.console.znode;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.admin.batch.BatchClient;
 import io.matriarch.console.request.ReadLimit;
 import io.matriarch.wire.ZnodePath;
@@ -19,6 +16,9 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Reads single znodes and pages of children for the API. */
 public final class Znodes {
@@ -30,7 +30,7 @@ public final class Znodes {
     /** The API lists permissions in the order of their bits, unlike zkCli. */
     private static final String LETTERS = "rwcda";
 
-    private final JsonMapper mapper = new JsonMapper();
+    private final JsonMapper mapper = JsonMapper.builderWithJackson2Defaults().build();
 
     /** A cached list of children. It is valid only for the same session, cversion and ACL version. */
     private record Names(long sessionId, int childrenVersion, int aclVersion, List<String> sorted) {}

@@ -3,14 +3,14 @@ package io.matriarch.console.ensemble;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.admin.journal.ServerPeriod;
 import io.matriarch.admin.journal.ServerPeriod.State;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Tests that the charts' data has no values for times without evidence. */
 class ChartDataTest {
@@ -61,9 +61,9 @@ class ChartDataTest {
         ObjectNode hour = JsonNodeFactory.instance.objectNode();
         load.into(hour, nowMillis);
         return List.of(
-                hour.at("/writes/60").asText(),
-                hour.at("/requests/60").asText(),
-                hour.at("/sessions/60").asText());
+                hour.at("/writes/60").toString(),
+                hour.at("/requests/60").toString(),
+                hour.at("/sessions/60").toString());
     }
 
     @Test
@@ -90,7 +90,7 @@ class ChartDataTest {
             for (String metric : List.of("writes", "requests", "forceMicros", "sessions")) {
                 for (int i = 0; i < 60; i++) {
                     String point = metric + " " + (second / 60 - 60 + i);
-                    String value = hour.path(metric).path(i).asText();
+                    String value = hour.path(metric).path(i).toString();
                     drawn.putIfAbsent(point, value);
                     assertEquals(drawn.get(point), value, point);
                 }

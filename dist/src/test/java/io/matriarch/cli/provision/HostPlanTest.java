@@ -218,6 +218,7 @@ class HostPlanTest {
             "jvmOptions" : [ ]     | "jvmOptions" : [ "-Da=b c" ]      | -Da=b c
             "altNames" : [ ]       | "altNames" : [ "a b" ]            | a b
             "clientPort" : 1       | "clientPort" : "one"              | clientPort
+            "clientPort" : 1       | "clientPort" : 9999999999         | clientPort
             "role" : "VOTER"       | "role" : "voter"                  | role
             "hostSettings" : { }   | "hostSettings" : { "zk9" : [ ] }  | zk9
             """)

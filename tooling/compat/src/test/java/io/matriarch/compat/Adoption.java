@@ -3,8 +3,6 @@ package io.matriarch.compat;
 import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.ensemble.FourLetterWord;
@@ -25,6 +23,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * An operator who takes running ZooKeeper servers through the steps that {@code matriarch adopt} prints, and back. The first three steps
@@ -53,7 +53,7 @@ public final class Adoption implements AutoCloseable {
     /** Step 1, for seconds instead of days. */
     public void follow() throws IOException {
         for (JsonNode step : stage(first, 1).required("steps")) {
-            String command = step.required("command").asText();
+            String command = step.required("command").asString();
             assertThat(command).contains("--for 3d");
             shell(command.replace("--for 3d", "--for 3s")).run(BOUND).checked();
         }
@@ -173,7 +173,7 @@ public final class Adoption implements AutoCloseable {
                     server.directory().toString());
             assertThat(run.exit()).as(run.text()).isZero();
             JsonNode report = new JsonMapper().readTree(run.text());
-            assertThat(report.path("release").asText()).isEqualTo("3.9.5");
+            assertThat(report.path("release").asString()).isEqualTo("3.9.5");
             assertThat(report.path("pid").asLong()).isEqualTo(server.pid());
             assertThat(report.at("/check/database/znodes").asInt()).isGreaterThan(20);
             reports.put(server, report);
@@ -185,8 +185,8 @@ public final class Adoption implements AutoCloseable {
     private void run(JsonNode steps, ServerProcess server, Path log) {
         assertThat(steps).isNotEmpty();
         for (JsonNode step : steps) {
-            String what = step.required("what").asText();
-            String command = step.path("command").asText("");
+            String what = step.required("what").asString();
+            String command = step.path("command").asString("");
             if (command.contains(START)) {
                 ProcessCommand start = shell(command.replace(START, "exec " + START));
                 matriarch.put(log, start.appendOutputTo(log).start());

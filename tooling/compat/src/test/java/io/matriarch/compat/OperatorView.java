@@ -2,8 +2,6 @@ package io.matriarch.compat;
 
 import static io.matriarch.harness.await.Await.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.tools.attach.AttachNotSupportedException;
 import com.sun.tools.attach.VirtualMachine;
 import io.matriarch.harness.ensemble.FourLetterWord;
@@ -29,6 +27,8 @@ import javax.management.ObjectName;
 import javax.management.remote.JMXConnector;
 import javax.management.remote.JMXConnectorFactory;
 import javax.management.remote.JMXServiceURL;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * All that a server tells operators and their tools: the commands of its admin port, {@code mntr}, the page for Prometheus and JMX.
@@ -109,12 +109,12 @@ final class OperatorView {
                 String key = field.getKey().replaceAll("\\{.*", "");
                 if (!DATA.matcher(key).matches()) {
                     add(path + "/" + key, field.getValue());
-                } else if (field.getValue().isContainerNode()) {
+                } else if (field.getValue().isContainer()) {
                     add(path + "/*", field.getValue());
                 }
             });
         } else if (!node.isNull()) {
-            boolean isText = node.isTextual() && !node.textValue().equals("NaN");
+            boolean isText = node.isString() && !node.stringValue().equals("NaN");
             types.put(path, isText ? "text" : node.isBoolean() ? "boolean" : "number");
         }
     }

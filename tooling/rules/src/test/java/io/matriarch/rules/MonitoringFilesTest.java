@@ -3,8 +3,6 @@ package io.matriarch.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.matriarch.harness.process.ProcessCommand;
 import io.matriarch.junit.VerifyTier;
 import java.io.IOException;
@@ -16,6 +14,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Checks the alerts and dashboards in the monitoring directory. Its try.sh runs them against real servers. */
 @VerifyTier
@@ -78,7 +78,7 @@ class MonitoringFilesTest {
         List<JsonNode> stats = new ArrayList<>();
         for (Path file : files(MONITORING, ".json")) {
             for (JsonNode panel : new ObjectMapper().readTree(file.toFile()).path("panels")) {
-                if (panel.path("type").asText().equals("stat")) {
+                if (panel.path("type").asString().equals("stat")) {
                     stats.add(panel);
                 }
             }
@@ -87,7 +87,7 @@ class MonitoringFilesTest {
         assertThat(stats).isNotEmpty();
         assertThat(stats.stream()
                         .filter(panel -> !isInstant(panel))
-                        .map(panel -> panel.path("title").asText()))
+                        .map(panel -> panel.path("title").asString()))
                 .as("stat panels with a range query")
                 .isEmpty();
     }

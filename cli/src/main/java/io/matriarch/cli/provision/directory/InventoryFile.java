@@ -1,14 +1,5 @@
 package io.matriarch.cli.provision.directory;
 
-import com.fasterxml.jackson.core.JacksonException;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonMappingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -20,12 +11,20 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.exc.UnrecognizedPropertyException;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Reads and writes the text of {@code ensemble.json}. People edit that file, so every error has a line number. */
 public final class InventoryFile {
     public static final String NAME = "ensemble.json";
 
-    private static final JsonMapper MAPPER = JsonMapper.builder()
+    private static final JsonMapper MAPPER = JsonMapper.builderWithJackson2Defaults()
             .enable(
                     DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES,
                     DeserializationFeature.FAIL_ON_TRAILING_TOKENS,
@@ -39,7 +38,7 @@ public final class InventoryFile {
 
     private InventoryFile() {}
 
-    public static String format(Object inventory) throws IOException {
+    public static String format(Object inventory) {
         return MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(inventory) + "\n";
     }
 
@@ -51,7 +50,7 @@ public final class InventoryFile {
         } catch (JacksonException e) {
             throw invalid(source, e.getLocation() == null ? 1 : e.getLocation().getLineNr(), e.getOriginalMessage(), e);
         }
-        int format = tree.path("format").asInt();
+        int format = tree.path("format").asInt(0);
         if (format != 1 && format != Inventory.FORMAT) {
             throw new IOException(source + " does not have format 1 or " + Inventory.FORMAT
                     + ". Restore it, or use the release that wrote it.");
@@ -60,7 +59,7 @@ public final class InventoryFile {
         addDefaults((ObjectNode) tree);
         try {
             return MAPPER.treeToValue(tree, Inventory.class);
-        } catch (JsonMappingException e) {
+        } catch (JacksonException e) {
             String problem = problemOf(e);
             throw invalid(source, lineOf(text, e, problem), problem, e);
         }
@@ -70,7 +69,7 @@ public final class InventoryFile {
         try (JsonParser parser = MAPPER.createParser(text)) {
             while (parser.nextToken() != null) {
                 if (parser.hasToken(JsonToken.VALUE_NULL) && !NULLABLE.contains(String.valueOf(parser.currentName()))) {
-                    String problem = parser.getParsingContext().pathAsPointer() + " must not be null";
+                    String problem = parser.streamReadContext().pathAsPointer() + " must not be null";
                     throw invalid(source, parser.currentTokenLocation().getLineNr(), problem, null);
                 }
             }
@@ -105,9 +104,9 @@ public final class InventoryFile {
         }
     }
 
-    private static String problemOf(JsonMappingException e) {
+    private static String problemOf(JacksonException e) {
         String field = e.getPath().stream()
-                .map(JsonMappingException.Reference::getFieldName)
+                .map(JacksonException.Reference::getPropertyName)
                 .filter(Objects::nonNull)
                 .reduce("", (outer, inner) -> inner);
         if (e.getCause() instanceof IllegalArgumentException invalid) {
@@ -124,9 +123,9 @@ public final class InventoryFile {
     }
 
     /** Returns the line of the value that the message quotes, or else of the field or the nearest enclosing one. */
-    private static int lineOf(String text, JsonMappingException e, String problem) throws IOException {
+    private static int lineOf(String text, JacksonException e, String problem) {
         String pointer = e.getPath().stream()
-                .map(step -> "/" + (step.getFieldName() == null ? step.getIndex() : step.getFieldName()))
+                .map(step -> "/" + (step.getPropertyName() == null ? step.getIndex() : step.getPropertyName()))
                 .collect(Collectors.joining());
         Matcher quoted = QUOTED_VALUE.matcher(problem);
         String value = quoted.find() ? quoted.group(1) : null;
@@ -134,8 +133,8 @@ public final class InventoryFile {
         int matchedLength = 0;
         try (JsonParser parser = MAPPER.createParser(text)) {
             while (parser.nextToken() != null) {
-                String at = parser.getParsingContext().pathAsPointer().toString();
-                if (at.startsWith(pointer) && parser.getText().equals(value)) {
+                String at = parser.streamReadContext().pathAsPointer().toString();
+                if (at.startsWith(pointer) && parser.getString().equals(value)) {
                     return parser.currentTokenLocation().getLineNr();
                 } else if ((pointer + "/").startsWith(at + "/") && at.length() > matchedLength) {
                     matchedLength = at.length();

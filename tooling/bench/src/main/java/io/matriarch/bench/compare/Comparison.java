@@ -1,9 +1,5 @@
 package io.matriarch.bench.compare;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.bench.summary.Ratio;
 import io.matriarch.bench.summary.Statistics;
 import io.matriarch.bench.summary.Table;
@@ -14,6 +10,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The results of all rounds, as a table and as JSON (docs/internals/benchmarks.md). */
 final class Comparison {

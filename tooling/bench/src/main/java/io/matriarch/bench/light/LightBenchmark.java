@@ -1,7 +1,5 @@
 package io.matriarch.bench.light;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.bench.etcd.EtcdEnsemble;
 import io.matriarch.bench.run.Build;
 import io.matriarch.bench.run.Implementation;
@@ -25,6 +23,8 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Measures nearly idle ensembles. They run one at a time, because a neighbor would keep the CPUs awake and change the latency. */
 public final class LightBenchmark {

@@ -1,8 +1,5 @@
 package io.matriarch.bench.light;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.bench.summary.Ratio;
 import io.matriarch.bench.summary.Statistics;
 import io.matriarch.bench.summary.Table;
@@ -13,6 +10,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Formats the results of the light workload as tables and as JSON. Ratios pair the values of the same round. */
 final class LightReport {

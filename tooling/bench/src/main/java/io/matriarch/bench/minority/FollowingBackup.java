@@ -1,7 +1,5 @@
 package io.matriarch.bench.minority;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.matriarch.harness.ensemble.ChildProcesses;
 import io.matriarch.harness.ensemble.EnsembleOptions;
 import io.matriarch.harness.ensemble.Installation;
@@ -16,10 +14,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /** A process of {@code matriarch backup --follow}. It can follow either implementation. */
 final class FollowingBackup implements MemberProcess {
-    private final ObjectMapper json = new ObjectMapper();
+    private final ObjectMapper json = JsonMapper.builderWithJackson2Defaults().build();
     private final EnsembleOptions options;
     private final Path config;
     private final Path data;
@@ -66,7 +68,8 @@ final class FollowingBackup implements MemberProcess {
     public long lastZxid() {
         try {
             JsonNode manifest = json.readTree(Files.readAllBytes(data.resolve("manifest.json")));
-            return Stream.concat(manifest.findValuesAsText("zxid").stream(), manifest.findValuesAsText("last").stream())
+            return Stream.concat(
+                            manifest.findValuesAsString("zxid").stream(), manifest.findValuesAsString("last").stream())
                     .mapToLong(Long::decode)
                     .max()
                     .orElse(-1);
@@ -74,6 +77,8 @@ final class FollowingBackup implements MemberProcess {
             return -1;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        } catch (JacksonException e) {
+            throw new UncheckedIOException(new IOException("the manifest in " + data + " is not JSON", e));
         }
     }
 }

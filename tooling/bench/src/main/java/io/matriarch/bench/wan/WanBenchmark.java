@@ -1,8 +1,5 @@
 package io.matriarch.bench.wan;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.bench.etcd.EtcdEnsemble;
 import io.matriarch.bench.run.Implementation;
 import io.matriarch.bench.run.Runner;
@@ -20,6 +17,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Calibrates each emulated network, and then runs the rounds of each implementation on it. */
 public final class WanBenchmark {
@@ -83,7 +84,7 @@ public final class WanBenchmark {
         Path root = settings.dataDirectory() == null
                 ? ChildProcesses.temporaryDirectory("matriarch-bench")
                 : Files.createDirectories(settings.dataDirectory());
-        ObjectMapper mapper = new ObjectMapper();
+        ObjectMapper mapper = JsonMapper.builderWithJackson2Defaults().build();
         ObjectNode document = mapper.createObjectNode().put("schema", 1);
         ArrayNode networks = document.putArray("networks");
         for (Topology topology : topologies) {
@@ -95,7 +96,8 @@ public final class WanBenchmark {
         failures.forEach(
                 failure -> out.println("failed: " + failure.lines().findFirst().orElse("")));
         if (json != null) {
-            mapper.writerWithDefaultPrettyPrinter().writeValue(json.toFile(), document.putPOJO("failures", failures));
+            document.putPOJO("failures", failures);
+            Files.write(json, mapper.writerWithDefaultPrettyPrinter().writeValueAsBytes(document));
             progress.println("results written to " + json);
         }
         return failures.isEmpty();

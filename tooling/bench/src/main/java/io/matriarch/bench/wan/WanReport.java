@@ -1,12 +1,12 @@
 package io.matriarch.bench.wan;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.bench.summary.Statistics;
 import io.matriarch.bench.summary.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Formats the results for one topology as a table and as JSON (docs/internals/benchmarks.md). */
 record WanReport(Floors floors, List<WanResult> results) {

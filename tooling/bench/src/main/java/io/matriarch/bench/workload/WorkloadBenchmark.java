@@ -1,6 +1,5 @@
 package io.matriarch.bench.workload;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.bench.run.Machine;
 import io.matriarch.bench.run.Runner;
 import io.matriarch.bench.run.Turn;
@@ -14,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Runs the standard workloads on each implementation and reports the results. */
 public final class WorkloadBenchmark {

@@ -1,10 +1,5 @@
 package io.matriarch.bench.workload;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.bench.run.Machine;
 import io.matriarch.bench.summary.Table;
 import io.matriarch.harness.ensemble.Flavor;
@@ -18,6 +13,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Formats the results of a run as a table and as JSON (docs/internals/benchmarks.md). */
 final class WorkloadReport {
@@ -111,7 +112,9 @@ final class WorkloadReport {
         if (light != null) {
             root.set("light", light);
         }
-        ObjectMapper mapper = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
+        ObjectMapper mapper = JsonMapper.builderWithJackson2Defaults()
+                .enable(SerializationFeature.INDENT_OUTPUT)
+                .build();
         Files.writeString(file, mapper.writeValueAsString(root) + System.lineSeparator());
     }
 

@@ -3,9 +3,9 @@ package io.matriarch.bench.compare;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 class ComparisonTest {
     private final Comparison results = new Comparison("a", "b", "machine");

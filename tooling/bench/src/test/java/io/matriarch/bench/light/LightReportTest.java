@@ -28,7 +28,7 @@ class LightReportTest {
         add(agedEtcd, 1, 2);
         assertThat(report.json(LightState.YOUNG).at("/0/etcd/ratio").asDouble()).isCloseTo(0.75, within(1e-9));
         assertThat(report.json(LightState.AGED).at("/0/etcd/ratio").asDouble()).isCloseTo(0.5, within(1e-9));
-        assertThat(report.json(LightState.AGED).findValuesAsText("metric"))
+        assertThat(report.json(LightState.AGED).findValuesAsString("metric"))
                 .containsExactly(
                         "write-latency",
                         "write-latency-p99",
@@ -45,8 +45,7 @@ class LightReportTest {
         add(matriarch, 1, 100);
         add(matriarch, 2, 1);
         add(etcd, 2, 2);
-        assertThat(report.json(LightState.YOUNG).at("/0/etcd").fieldNames())
-                .toIterable()
+        assertThat(report.json(LightState.YOUNG).at("/0/etcd").propertyNames())
                 .containsExactly("median", "values", "ratio");
         add(matriarch, 3, 4);
         add(etcd, 3, 8);

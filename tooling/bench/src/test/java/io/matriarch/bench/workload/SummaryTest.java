@@ -2,7 +2,6 @@ package io.matriarch.bench.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.matriarch.bench.run.Machine;
 import io.matriarch.harness.ensemble.Flavor;
 import java.nio.file.Path;
@@ -12,6 +11,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 class SummaryTest {
     @Test
@@ -32,8 +32,8 @@ class SummaryTest {
 
         JsonNode result = report(all).json().path("results").path(0);
 
-        assertThat(result.path("workload").asText()).isEqualTo("failover");
-        assertThat(result.path("better").asText()).isEqualTo("less");
+        assertThat(result.path("workload").asString()).isEqualTo("failover");
+        assertThat(result.path("better").asString()).isEqualTo("less");
         assertThat(result.path("matriarch").path("median").asDouble()).isEqualTo(50);
         assertThat(result.path("apache").path("max").asDouble()).isEqualTo(900);
         assertThat(result.path("ratio").asDouble()).isEqualTo(0.25);

@@ -1,6 +1,5 @@
 package io.matriarch.compat.overload;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,6 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The result of one trial, which is one line of JSON in a results file.
@@ -27,7 +28,8 @@ record SeedResult(
         Map<String, Long> limits,
         Timing timing,
         @Nullable LargeClose largeClose) {
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON =
+            JsonMapper.builderWithJackson2Defaults().build();
 
     /** The bystanders' highest latency, and the state of the machine during the trial. */
     record Timing(

@@ -1,6 +1,5 @@
 package io.matriarch.compat.products;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.harness.process.ProcessCommand;
 import java.io.IOException;
@@ -9,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
 /** Two NameNodes with a failover controller (ZKFC) each, one JournalNode and one DataNode. Each record is a file. */
 final class HdfsCluster implements Product {
@@ -55,7 +55,7 @@ final class HdfsCluster implements Product {
     @Override
     public Optional<String> leader() throws Exception {
         for (String node : nameNodes.keySet()) {
-            if (bean(node, "NameNodeStatus").path("State").asText().equals("active")) {
+            if (bean(node, "NameNodeStatus").path("State").asString().equals("active")) {
                 return Optional.of(node);
             }
         }

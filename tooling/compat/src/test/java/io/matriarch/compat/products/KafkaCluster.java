@@ -1,6 +1,5 @@
 package io.matriarch.compat.products;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.matriarch.compat.Clients;
 import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.harness.process.ProcessCommand;
@@ -19,6 +18,7 @@ import java.util.stream.Collectors;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ZKClientConfig;
+import tools.jackson.databind.JsonNode;
 
 /** Three Kafka brokers in ZooKeeper mode. Each batch is a new topic, which only a working controller can bring online. */
 final class KafkaCluster implements MovableProduct {
@@ -113,7 +113,7 @@ final class KafkaCluster implements MovableProduct {
     @Override
     public Optional<String> leader() throws Exception {
         return znode("/controller")
-                .map(controller -> controller.required("brokerid").asText());
+                .map(controller -> controller.required("brokerid").asString());
     }
 
     @Override

@@ -3,7 +3,6 @@ package io.matriarch.compat.products;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.matriarch.harness.ensemble.FreePorts;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -19,6 +18,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import tools.jackson.databind.JsonNode;
 
 /** Two SolrCloud nodes, each with a replica of the only shard. */
 final class SolrCluster implements MovableProduct {
@@ -109,7 +109,7 @@ final class SolrCluster implements MovableProduct {
                 .until(() -> isReplicating()
                         && status(anyNode())
                                 .at("/collections/records/shards/shard1/replicas")
-                                .findValuesAsText("state")
+                                .findValuesAsString("state")
                                 .equals(List.of("active", "active")));
     }
 
@@ -167,9 +167,9 @@ final class SolrCluster implements MovableProduct {
     public Optional<String> leader() throws Exception {
         for (JsonNode replica : status(anyNode()).at("/collections/records/shards/shard1/replicas")) {
             if (replica.path("leader").asBoolean()
-                    && replica.path("state").asText().equals("active")) {
+                    && replica.path("state").asString().equals("active")) {
                 return Optional.of("solr-"
-                        + URI.create(replica.required("base_url").asText()).getPort());
+                        + URI.create(replica.required("base_url").asString()).getPort());
             }
         }
         return Optional.empty();
@@ -183,7 +183,7 @@ final class SolrCluster implements MovableProduct {
                     .until(
                             () -> node.get("/solr/admin/info/health?requireHealthyCores=true")
                                     .path("status")
-                                    .asText(),
+                                    .asString(),
                             "OK"::equals);
         }
     }
@@ -208,7 +208,7 @@ final class SolrCluster implements MovableProduct {
         return anyNode()
                 .get("/solr/records/select?rows=100000&q=batch:" + batch)
                 .at("/response/docs")
-                .findValuesAsText("id");
+                .findValuesAsString("id");
     }
 
     @Override

@@ -1,10 +1,5 @@
 package io.matriarch.bench.report.result;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.bench.run.Implementation;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,10 +10,19 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Stores results in a directory, one JSON file per run, so that an interrupted report can resume. */
 public final class ResultStore {
-    private static final ObjectMapper JSON = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
+    private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults()
+            .enable(SerializationFeature.INDENT_OUTPUT)
+            .build();
 
     private final Path directory;
 
@@ -77,9 +81,14 @@ public final class ResultStore {
     }
 
     private static Optional<ExperimentResult> read(Path file) throws IOException {
-        JsonNode root = JSON.readTree(file.toFile());
+        JsonNode root;
+        try {
+            root = JSON.readTree(Files.readAllBytes(file));
+        } catch (JacksonException e) {
+            throw new IOException(file + " is not JSON: " + e.getOriginalMessage(), e);
+        }
         Optional<Implementation> implementation = Arrays.stream(Implementation.values())
-                .filter(c -> c.key().equals(root.path("contestant").asText()))
+                .filter(c -> c.key().equals(root.path("contestant").asString("")))
                 .findFirst();
         if (implementation.isEmpty()) {
             return Optional.empty();
@@ -87,22 +96,22 @@ public final class ResultStore {
         List<Value> values = new ArrayList<>();
         for (JsonNode node : root.path("values")) {
             Arrays.stream(ReportMetric.values())
-                    .filter(f -> f.key().equals(node.path("figure").asText()))
+                    .filter(f -> f.key().equals(node.path("figure").asString("")))
                     .forEach(f -> values.add(new Value(
                             f,
-                            node.path("at").asDouble(),
-                            node.path("value").asDouble(),
-                            node.path("cpuMicros").asDouble())));
+                            node.path("at").asDouble(0),
+                            node.path("value").asDouble(0),
+                            node.path("cpuMicros").asDouble(0))));
         }
         return Optional.of(new ExperimentResult(
-                root.path("experiment").asText(),
+                root.path("experiment").asString(""),
                 implementation.get(),
-                root.path("run").asInt(),
-                root.path("quick").asBoolean(),
-                root.path("started").asText(),
-                root.path("tookSeconds").asDouble(),
-                root.path("loadAverage").asDouble(),
+                root.path("run").asInt(0),
+                root.path("quick").asBoolean(false),
+                root.path("started").asString(""),
+                root.path("tookSeconds").asDouble(0),
+                root.path("loadAverage").asDouble(0),
                 values,
-                root.path("failure").asText()));
+                root.path("failure").asString("")));
     }
 }

@@ -2,8 +2,6 @@ package io.matriarch.bench.soak.endurance;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
@@ -12,10 +10,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import javax.net.ssl.SSLSocket;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Queries and instructs the servers as the administrator. Uses TLS 1.2, whose cheap resumption suits polling. */
 final class Administrator {
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON =
+            JsonMapper.builderWithJackson2Defaults().build();
     private static final int SESSION_MILLIS = 30_000;
 
     /**
@@ -45,15 +48,20 @@ final class Administrator {
     }
 
     Status status(int server) throws IOException {
-        JsonNode peer = JSON.readTree(word(server, "peer"));
+        JsonNode peer;
+        try {
+            peer = JSON.readTree(word(server, "peer"));
+        } catch (JacksonException e) {
+            throw new IOException("the response of server " + server + " to 'peer' is not JSON", e);
+        }
         return new Status(
-                peer.path("isServing").asBoolean(),
-                peer.path("leader").asInt(),
-                peer.path("round").asLong(),
-                peer.path("currentEpoch").asLong(),
-                Long.decode(peer.path("lastCommitted").asText("0")),
-                peer.path("sessions").asInt(),
-                peer.at("/certificates/client/own").asText());
+                peer.path("isServing").asBoolean(false),
+                peer.path("leader").asInt(0),
+                peer.path("round").asLong(0),
+                peer.path("currentEpoch").asLong(0),
+                Long.decode(peer.path("lastCommitted").asString("0")),
+                peer.path("sessions").asInt(0),
+                peer.at("/certificates/client/own").asString(""));
     }
 
     /** Waits until these servers are serving in one epoch, under a leader among them. Returns the leader's status. */

@@ -1,12 +1,9 @@
 package io.matriarch.bench.soak.endurance;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.harness.process.ChildProcess;
 import io.matriarch.harness.process.ExitCleanup;
 import io.matriarch.harness.process.ProcessCommand;
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -20,6 +17,10 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Three servers on loopback addresses, from the tarball's {@code init} and {@code deploy}, and a following backup. Has the operator's
@@ -32,7 +33,8 @@ final class Deployment implements AutoCloseable {
     static final String PURGE_SETTING = "autopurge.purgeInterval=10s";
 
     private static final Duration COMMAND_TIMEOUT = Duration.ofMinutes(10);
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON =
+            JsonMapper.builderWithJackson2Defaults().build();
 
     private final Path directory;
     private final int clientPort = FreePorts.next();
@@ -70,10 +72,10 @@ final class Deployment implements AutoCloseable {
 
     /** Adds a line to each zoo.cfg, with a rolling restart. */
     void deploySetting(String line) throws IOException {
-        File file = directory.resolve("ensemble/ensemble.json").toFile();
-        JsonNode description = JSON.readTree(file);
+        Path file = directory.resolve("ensemble/ensemble.json");
+        JsonNode description = readJson(file);
         description.required("blueprint").withArrayProperty("settings").add(line);
-        JSON.writerWithDefaultPrettyPrinter().writeValue(file, description);
+        Files.write(file, JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(description));
         matriarch("deploy --yes");
     }
 
@@ -174,12 +176,19 @@ final class Deployment implements AutoCloseable {
 
     /** Returns the last zxid that the following backup has made durable. */
     long backedUpZxid() throws IOException {
-        JsonNode manifest =
-                JSON.readTree(backupHome().resolve("data/manifest.json").toFile());
-        return Stream.concat(manifest.findValuesAsText("last").stream(), manifest.findValuesAsText("zxid").stream())
+        JsonNode manifest = readJson(backupHome().resolve("data/manifest.json"));
+        return Stream.concat(manifest.findValuesAsString("last").stream(), manifest.findValuesAsString("zxid").stream())
                 .mapToLong(Long::decode)
                 .max()
                 .orElse(0);
+    }
+
+    private static JsonNode readJson(Path file) throws IOException {
+        try {
+            return JSON.readTree(Files.readAllBytes(file));
+        } catch (JacksonException e) {
+            throw new IOException(file + " is not JSON", e);
+        }
     }
 
     @Override

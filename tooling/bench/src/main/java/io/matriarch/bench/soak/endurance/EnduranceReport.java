@@ -1,10 +1,9 @@
 package io.matriarch.bench.soak.endurance;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.bench.summary.Table;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -12,6 +11,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Prints the progress and the results of a run, and writes them to {@value #SUMMARY}. */
 final class EnduranceReport {
@@ -45,7 +47,7 @@ final class EnduranceReport {
     private final Events events;
     private final PrintWriter out;
     private final long startNanos = System.nanoTime();
-    private final ObjectMapper json = new ObjectMapper();
+    private final ObjectMapper json = JsonMapper.builderWithJackson2Defaults().build();
     private final ObjectNode summary = json.createObjectNode();
     private final Map<Growth, List<String>> suspects = new LinkedHashMap<>();
     private @Nullable Exception failure;
@@ -164,9 +166,9 @@ final class EnduranceReport {
                         Locale.ROOT,
                         "%-24s %,9d%n",
                         count.getKey(),
-                        count.getValue().asLong()));
+                        count.getValue().asLong(0)));
         Path file = settings.output().resolve(SUMMARY);
-        json.writerWithDefaultPrettyPrinter().writeValue(file.toFile(), summary);
+        Files.write(file, json.writerWithDefaultPrettyPrinter().writeValueAsBytes(summary));
         out.printf("%nSummary: %s%n", file);
         out.printf(
                 Locale.ROOT,
