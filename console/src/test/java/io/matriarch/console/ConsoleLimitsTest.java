@@ -91,6 +91,14 @@ class ConsoleLimitsTest {
     }
 
     @Test
+    void nullDataIsStoredAsNoData() throws Exception {
+        HttpResponse<String> response =
+                console.send("POST", "/api/v1/multi", "[{\"op\":\"create\",\"path\":\"/null\",\"data\":null}]");
+        assertThat(response.statusCode()).isEqualTo(200);
+        assertThat(client.getData("/null", false, null)).isEmpty();
+    }
+
+    @Test
     void anInvalidEncodingGets400() throws Exception {
         HttpResponse<String> response = console.send("POST", "/api/v1/multi", "\0\0[\0");
         assertThat(response.statusCode()).isEqualTo(400);

@@ -252,15 +252,14 @@ public final class Writes {
 
     private static ACL acl(JsonNode one) throws ApiException {
         String letters = text(one, "perms");
-        if (letters.chars().anyMatch(letter -> Permission.LETTERS.indexOf(letter) < 0)) {
+        if (one.path("perms").isNull() || letters.chars().anyMatch(letter -> Permission.LETTERS.indexOf(letter) < 0)) {
             throw ApiException.badRequest("perms may contain only the letters cdrwa");
         }
         return new ACL(Permission.bits(letters), new Id(text(one, "scheme"), text(one, "id")));
     }
 
-    /** Returns "" for a missing field, and "null" for a JSON null, so that null is not accepted as an empty set of permissions. */
+    /** Returns "" for a field that is missing or null. */
     private static String text(JsonNode one, String field) {
-        JsonNode value = one.path(field);
-        return value.isNull() ? "null" : value.asString("");
+        return one.path(field).asString("");
     }
 }
