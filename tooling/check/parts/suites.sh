@@ -48,6 +48,7 @@ verify() {
     need_kazoo
     need_databases
     need gcc npm shellcheck /usr/include/zookeeper/zookeeper.h=libzookeeper-mt-dev /usr/lib/zookeeper/bin/cli_mt=zookeeper-bin criu
+    need nc=netcat-openbsd
     need_prometheus
     has micromamba || gap "requires micromamba in PATH, to download the Python linters"
     ! has criu || criu check || gap "requires a criu that supports this kernel: 'criu check' fails"

@@ -2,7 +2,9 @@ package io.matriarch.dist;
 
 import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.matriarch.harness.process.ProcessCommand;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.MatriarchServer;
 import io.matriarch.server.config.ServerConfig;
@@ -21,6 +23,7 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -43,6 +46,11 @@ class StatefulSetScriptsTest {
 
     @TempDir
     private Path root;
+
+    @BeforeAll
+    static void requireNetcat() {
+        assumeTrue(ProcessCommand.find("nc").isPresent(), "install netcat-openbsd, which the image has");
+    }
 
     @BeforeEach
     void findFreePorts() throws IOException {
