@@ -21,7 +21,7 @@ class AdminPortsTest {
     @ParameterizedTest
     @ValueSource(strings = {"state: standalone\n", "{\"adminUrl\":{}}"})
     void serverWithoutAUrlInItsResponse_isOmitted(String response) throws Exception {
-        try (ServerSocket port = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+        try (ServerSocket port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             Address server = new Address("127.0.0.1", port.getLocalPort());
             FutureTask<List<AdminUrl>> urls =
                     new FutureTask<>(() -> AdminPorts.of(List.of(server), ClientAccess.plain()));

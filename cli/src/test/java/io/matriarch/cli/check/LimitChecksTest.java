@@ -12,6 +12,7 @@ import io.matriarch.cli.check.LimitResult.Status;
 import io.matriarch.cli.terminal.ProgressLine;
 import io.matriarch.core.database.MemoryBudget;
 import io.matriarch.harness.ensemble.Background;
+import io.matriarch.harness.process.ProcessCommand;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.DirectoryLocks;
 import io.matriarch.server.MatriarchServer;
@@ -220,8 +221,8 @@ class LimitChecksTest {
     void truncatedResultOfTheLoad_isAFailedLoad() {
         ServerJvm jvm = new ServerJvm() {
             @Override
-            public Process start(String mainClass) throws IOException {
-                return new ProcessBuilder("echo", "result {").start();
+            public Process start(String mainClass) {
+                return ProcessCommand.of("echo", "result {").start().process();
             }
 
             @Override

@@ -82,7 +82,7 @@ class GuardScriptTest {
         startCommand();
         limit(future, future).get();
         signal("STOP", guard.process().pid());
-        var unused = limit(past, past);
+        var _ = limit(past, past);
         CompletableFuture<String> report = limit(future, future);
         signal("CONT", guard.process().pid());
 
