@@ -46,7 +46,6 @@
             <goals><goal>copy-dependencies</goal></goals>
             <configuration>
               <includeScope>runtime</includeScope>
-              <excludeArtifactIds>netty-tcnative-boringssl-static</excludeArtifactIds>
               <outputDirectory>${project.build.directory}/libraries</outputDirectory>
               <overWriteSnapshots>true</overWriteSnapshots>
             </configuration>
@@ -59,7 +58,6 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <excludeGroupIds>io.matriarch</excludeGroupIds>
-              <excludeArtifactIds>netty-tcnative-boringssl-static</excludeArtifactIds>
               <includes>META-INF/LICENSE*,META-INF/NOTICE*,META-INF/license/*</includes>
               <useSubDirectoryPerArtifact>true</useSubDirectoryPerArtifact>
               <outputDirectory>${project.build.directory}/licenses</outputDirectory>

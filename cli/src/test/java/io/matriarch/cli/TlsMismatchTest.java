@@ -113,6 +113,7 @@ class TlsMismatchTest {
                 List.of(
                         "zookeeper.client.secure=true",
                         "zookeeper.sasl.client=" + usesSasl,
+                        "zookeeper.sasl.client.allowReverseDnsLookup=true",
                         key == null ? "" : "zookeeper.ssl.keyStore.location=" + directory.resolve(key + ".pem"),
                         "zookeeper.ssl.trustStore.location=" + directory.resolve(trust + ".pem")));
     }

@@ -39,6 +39,7 @@ final class ContextKeys {
                         "sasl.clientconfig",
                         "sasl.client.username",
                         "sasl.client.canonicalize.hostname",
+                        "sasl.client.allowReverseDnsLookup",
                         "server.principal",
                         "server.realm")
                 .forEach(key -> keys.add(CLIENT + key));

@@ -121,7 +121,8 @@ class ZooKeeperConfigComparisonTest {
         try {
             new QuorumPeerConfig().parse(dir.resolve("zoo.cfg").toString());
             return true;
-        } catch (QuorumPeerConfig.ConfigException e) {
+        } catch (QuorumPeerConfig.ConfigException | StringIndexOutOfBoundsException e) {
+            // ZooKeeper 3.10 throws the second for an empty autopurge.purgeInterval.
             return false;
         } finally {
             System.setProperties(before);

@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
  * also selects the Netty socket, the types of the stores and {@link ClientKeyStores}. Writes go to the underlying settings.
  */
 public final class ClientConfigView extends ZKClientConfig {
+    private static final String SEPARATE_KEYS = "zookeeper.ssl.client.keyStore.";
+
     private final ZKClientConfig base;
     private final Map<String, @Nullable String> overrides;
 
@@ -39,6 +41,9 @@ public final class ClientConfigView extends ZKClientConfig {
 
     /** Returns a property without the defaults that this view adds. */
     public @Nullable String configured(String key) {
+        if (key.startsWith(SEPARATE_KEYS)) {
+            return null; // the common keys stand for these, so that hiding a key store hides both
+        }
         String value = overrides.containsKey(key) ? overrides.get(key) : inBase(key);
         // Settings that were derived from another view must not use that view's stores.
         return ClientKeyStores.class.getName().equals(value) ? null : value;
@@ -54,7 +59,7 @@ public final class ClientConfigView extends ZKClientConfig {
     }
 
     private @Nullable String separate(String part) {
-        String key = "zookeeper.ssl.client.keyStore." + part;
+        String key = SEPARATE_KEYS + part;
         String value = overrides.containsKey(key) ? overrides.get(key) : base.getProperty(key);
         return value != null || overrides.containsKey(key) ? value : System.getProperty(key);
     }

@@ -7,7 +7,9 @@ import org.apache.zookeeper.ZooKeeper;
 public enum ClientFeature {
     RECURSIVE_WATCHES("3.6", "org.apache.zookeeper.AddWatchMode"),
     GET_EPHEMERALS("3.6", "org.apache.zookeeper.AsyncCallback$EphemeralsCallback"),
-    DNS_SRV("3.10", "org.apache.zookeeper.client.HostProviderFactory");
+    DNS_SRV("3.10", "org.apache.zookeeper.client.HostProviderFactory"),
+    /** SASL does not look up the name of an IP address by default. */
+    SASL_WITHOUT_LOOKUP("3.10", "org.apache.zookeeper.client.ZooKeeperOptions");
 
     private final String since;
     private final String className;

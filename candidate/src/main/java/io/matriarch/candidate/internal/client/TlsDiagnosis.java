@@ -70,8 +70,12 @@ public final class TlsDiagnosis {
     /** Like {@link #mismatch}, for a session of ZooKeeper's client. */
     public @Nullable String sessionMismatch(String host) throws IOException {
         // Compat: the client looks up the name of an IP address for SASL, and then expects that name in the
-        // certificate.
-        boolean usesLookup = TlsHandshake.isWanted(settings) && settings.isSaslClientEnabled();
+        // certificate. From 3.10, it does so only on request.
+        boolean usesLookup = TlsHandshake.isWanted(settings)
+                && settings.isSaslClientEnabled()
+                && settings.getBoolean(
+                        "zookeeper.sasl.client.allowReverseDnsLookup",
+                        !ClientFeature.SASL_WITHOUT_LOOKUP.isAvailable());
         String expected = usesLookup ? new InetSocketAddress(host, 0).getHostName() : host;
         String problem = mismatch(expected);
         if (problem == null

@@ -48,7 +48,7 @@ public final class WillExecutor {
     /** The settings that affect a connection, after "zookeeper.". ZKClientConfig cannot list its properties. */
     private static final String SETTINGS = """
     client.secure clientCnxnSocket fips-mode server.principal server.realm
-    sasl.client sasl.clientconfig sasl.client.username sasl.client.canonicalize.hostname
+    sasl.client sasl.clientconfig sasl.client.username sasl.client.canonicalize.hostname sasl.client.allowReverseDnsLookup
     ssl.keyStore.location ssl.keyStore.password ssl.keyStore.passwordPath ssl.keyStore.type
     ssl.trustStore.location ssl.trustStore.password ssl.trustStore.passwordPath ssl.trustStore.type
     ssl.protocol ssl.enabledProtocols ssl.ciphersuites ssl.sslProvider ssl.context.supplier.class

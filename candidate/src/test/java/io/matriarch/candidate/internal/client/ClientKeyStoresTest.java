@@ -9,11 +9,13 @@ import io.matriarch.harness.tls.KeyStores;
 import io.matriarch.harness.tls.TestIdentity;
 import io.matriarch.junit.VerifyTier;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyStore;
 import java.util.List;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLServerSocket;
@@ -158,6 +160,25 @@ class ClientKeyStoresTest {
     void hiddenKeyStore_isNotPresented() throws Exception {
         assertThat(handshake(
                         "dns:localhost", ClientConfigView.of(settings).with("zookeeper.ssl.keyStore.location", null)))
+                .isEqualTo(REFUSED);
+    }
+
+    /** Without a PEM trust store, ZooKeeper's client reads the stores itself. */
+    @Test
+    void hiddenKeyStore_alsoHidesTheOneForClients() throws Exception {
+        use("client.keyStore", "separate.pem", ca.issue("separate", 10).pem());
+        KeyStore trusted = KeyStore.getInstance("JKS");
+        trusted.load(null, null);
+        trusted.setCertificateEntry("ca", ca.certificate());
+        Path file = directory.resolve("ca.jks");
+        try (OutputStream out = Files.newOutputStream(file)) {
+            trusted.store(out, new char[0]);
+        }
+        settings.setProperty("zookeeper.ssl.trustStore.location", file.toString());
+        ClientConfigView view = ClientConfigView.of(settings);
+
+        assertThat(handshake("dns:localhost", view)).contains("CN=separate");
+        assertThat(handshake("dns:localhost", view.with("zookeeper.ssl.keyStore.location", null)))
                 .isEqualTo(REFUSED);
     }
 
