@@ -87,6 +87,8 @@ END
 # released_build COMMIT: the first release has no command "build". Its launcher builds, and then rejects the command.
 released_build() {
     git -C "$checkout" archive "$1" | tar -x || return
+    # Without a fork, Ant installs a security manager, which Java 25 does not have.
+    sed -i '/fork=/!s/<java /<java fork="true" /' cli/pom.xml
     bin/matriarch build || [ -f cli/target/launcher/stamp ]
 }
 
