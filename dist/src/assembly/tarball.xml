@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- matriarch-VERSION.tar.gz: requires only a Java runtime 17 or later. -->
+<!-- matriarch-VERSION.tar.gz: requires only a Java runtime 25 or later. -->
 <assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/ASSEMBLY/2.2.0 http://maven.apache.org/xsd/assembly-2.2.0.xsd">
   <id>tarball</id>
   <formats><format>tar.gz</format></formats>

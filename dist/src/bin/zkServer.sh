@@ -244,6 +244,8 @@ remove_created() {
     while set -- "$(dirname -- "$1")" "$2" && [ "$1" != "$2" ] && rmdir -- "$1" 2> /dev/null; do :; done
 }
 
+log_bytes() { { wc -c < "$ZOO_LOG_DIR/$ZOO_LOG_FILE"; } 2> /dev/null || echo 0; }
+
 start() {
     printf 'Starting zookeeper ... '
     if is_running; then
@@ -259,6 +261,7 @@ start() {
     existing=$(nearest_existing "$(dirname -- "$pid_file")")
     mkdir -p "$(dirname -- "$pid_file")" || exit 1
     rm -f "$started"
+    logged_bytes=$(log_bytes)
     MATRIARCH_STARTED=$started nohup "$ZOOBINDIR/matriarch" server "$ZOOCFG" > "$output" 2>&1 < /dev/null &
     # Do not use is_server yet: /proc/PID/cmdline is briefly empty during each exec.
     server=$!
@@ -272,7 +275,9 @@ start() {
         echo STARTED
     else
         echo FAILED TO START
-        { tail -n 5 "$output"; [ ! -f "$ZOO_LOG_DIR/$ZOO_LOG_FILE" ] || tail -n 5 "$ZOO_LOG_DIR/$ZOO_LOG_FILE"; } >&2
+        # Omit the lines of earlier runs. A shorter log has been rotated.
+        [ "$(log_bytes)" -ge "$logged_bytes" ] || logged_bytes=0
+        { tail -n 5 "$output"; tail -c "+$((logged_bytes + 1))" "$ZOO_LOG_DIR/$ZOO_LOG_FILE" 2> /dev/null | tail -n 5; } >&2
         rm -f "$pid_file"
         remove_created "$pid_file" "$existing"
         exit 1
@@ -367,6 +372,10 @@ require_jmx_choice() {
 }
 
 case ${1:-} in start | start-foreground | restart | print-cmd) require_jmx_choice ;; esac
+# Without a suitable Java, restart would leave the server stopped, and status would report that it is not running.
+case ${MATRIARCH_TRIAL:-}${1:-} in
+    restart | status) JVMFLAGS='' MATRIARCH_DRY_RUN=yes "$ZOOBINDIR/matriarch" version > /dev/null || exit ;;
+esac
 case ${1:-} in start | stop | restart | status) enter_server_directory ;; esac
 if [ -n "${ZOO_DATADIR_AUTOCREATE_DISABLE:-}" ] && [ "${1:-}" != stop ]; then
     require_directory data "$data"

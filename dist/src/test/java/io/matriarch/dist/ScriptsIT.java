@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.matriarch.dist.Installation.Answer;
 import io.matriarch.harness.process.ChildProcess;
+import io.matriarch.harness.process.ProcessCommand;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -318,6 +319,45 @@ class ScriptsIT {
         assertThat(failed.out()).isEqualTo("Starting zookeeper ... FAILED TO START\n");
         assertThat(failed.err()).contains("clientPort");
         assertThat(failed.exit()).isEqualTo(1);
+    }
+
+    @Test
+    void oldJava_isNamed_andStopsNoServer() throws IOException, InterruptedException {
+        assertThat(installation.run("zkServer.sh", "start").exit()).isZero();
+        Path old = installation.file("old");
+        Files.createDirectories(old.resolve("bin"));
+        assertThat(Files.createFile(old.resolve("bin/java")).toFile().setExecutable(true))
+                .isTrue();
+        Files.writeString(old.resolve("release"), "JAVA_VERSION=\"17.0.15\"\n");
+        installation.with("JAVA_HOME", old.toString());
+
+        for (String command : List.of("status", "restart")) {
+            Answer refused = installation.run("zkServer.sh", command);
+            assertThat(refused.err()).contains("is Java 17");
+            assertThat(refused.out()).isEmpty();
+            assertThat(refused.exit()).isEqualTo(1);
+        }
+        assertThat(installation.run("zkServer.sh", "stop").out()).contains("STOPPED");
+        assertThat(installation.run("zkServer.sh", "start").err().lines())
+                .last()
+                .asString()
+                .contains("is Java 17");
+    }
+
+    @Test
+    void lineTypedBeforeTheShellsPrompt_runs() throws IOException, InterruptedException {
+        assumeTrue(ProcessCommand.find("script").isPresent(), "install script of util-linux, for a terminal");
+        assertThat(installation.run("zkServer.sh", "start").exit()).isZero();
+        installation.awaitServing();
+        String shell = installation.file("bin/matriarch") + " shell --servers 127.0.0.1:" + installation.port();
+        // An open input, because script would otherwise send Ctrl-D.
+        try (ChildProcess terminal = installation
+                .prepared(ProcessCommand.of("script", "-qec", shell, "/dev/null"))
+                .env("TERM", "xterm")
+                .start()) {
+            terminal.input().append("ls /\n").flush();
+            assertThat(terminal.awaitLine("[zookeeper]")).isNotEmpty();
+        }
     }
 
     @Test

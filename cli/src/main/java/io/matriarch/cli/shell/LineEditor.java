@@ -14,6 +14,7 @@ import org.jline.reader.LineReaderBuilder;
 import org.jline.reader.UserInterruptException;
 import org.jline.reader.impl.DefaultParser;
 import org.jline.reader.impl.history.DefaultHistory;
+import org.jline.terminal.Attributes;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +26,12 @@ public final class LineEditor implements AutoCloseable {
 
     /** Opens the terminal. Until it is closed, Ctrl-C outside {@link #read} interrupts the calling thread. */
     public LineEditor(Completer completer) throws IOException {
-        terminal = TerminalBuilder.builder().system(true).dumb(true).build();
+        // The query for grapheme clusters discards what the user has already typed, and a late response becomes input.
+        terminal = TerminalBuilder.builder()
+                .system(true)
+                .dumb(true)
+                .graphemeCluster(false)
+                .build();
         reader = reader(terminal, completer, historyFile());
         Thread worker = Thread.currentThread();
         terminal.handle(Terminal.Signal.INT, signal -> worker.interrupt());
@@ -73,7 +79,17 @@ public final class LineEditor implements AutoCloseable {
         if (history != null) {
             builder.variable(LineReader.HISTORY_FILE, history);
         }
-        return builder.build();
+        LineReader reader = builder.build();
+        reader.getWidgets().put(LineReader.CALLBACK_INIT, () -> enableSignals(terminal));
+        return reader;
+    }
+
+    /** JLine's raw mode disables the keys for signals, so Ctrl-Z would not suspend the shell. */
+    private static boolean enableSignals(Terminal terminal) {
+        Attributes attributes = terminal.getAttributes();
+        attributes.setLocalFlag(Attributes.LocalFlag.ISIG, true);
+        terminal.setAttributes(attributes);
+        return true;
     }
 
     /**

@@ -12,6 +12,7 @@ import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.io.StringReader;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -24,7 +25,10 @@ import org.jline.reader.LineReader;
 import org.jline.reader.Parser;
 import org.jline.reader.impl.DefaultParser;
 import org.jline.reader.impl.LineReaderImpl;
+import org.jline.terminal.Attributes.LocalFlag;
+import org.jline.terminal.Size;
 import org.jline.terminal.impl.DumbTerminal;
+import org.jline.terminal.impl.LineDisciplineTerminal;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -164,6 +168,22 @@ class ShellPartsTest {
         BufferedReader lines = new BufferedReader(new StringReader("quit\nunread\n"));
         assertThat(new Script(shell, false).run(lines)).isZero();
         assertThat(lines.readLine()).isEqualTo("unread");
+    }
+
+    @Test
+    void keysForSignalsWorkAtThePrompt() throws Exception {
+        List<Boolean> hasSignals = new ArrayList<>();
+        try (LineDisciplineTerminal terminal =
+                new LineDisciplineTerminal("test", "xterm", OutputStream.nullOutputStream(), StandardCharsets.UTF_8)) {
+            terminal.setSize(Size.of(80, 24));
+            terminal.processInputBytes("l\t\n".getBytes(StandardCharsets.UTF_8));
+            LineEditor.reader(
+                            terminal,
+                            (_, _, _) -> hasSignals.add(terminal.getAttributes().getLocalFlag(LocalFlag.ISIG)),
+                            null)
+                    .readLine("> ");
+        }
+        assertThat(hasSignals).containsOnly(true);
     }
 
     @ParameterizedTest
