@@ -105,8 +105,8 @@
     <jackson.version>3.3.1</jackson.version>
     <!-- For ZooKeeper's classes and for the published libraries, whose users supply Jackson 2 for service discovery. -->
     <jackson2.version>2.23.1</jackson2.version>
-    <!-- The client that Matriarch's libraries and tools use. -->
-    <zookeeper.version>3.10.0</zookeeper.version>
+    <!-- The client that Matriarch's libraries and tools use. docs/internals/zookeeper-releases.md says why it is not 3.10.0. -->
+    <zookeeper.version>3.9.7</zookeeper.version>
     <!-- The server that benchmarks and differential tests compare with. -Pmatrix tests the other releases. -->
     <zookeeper.reference.version>3.9.5</zookeeper.reference.version>
     <!-- The newest release in tooling/harness/zookeeper/matrix.properties. The server's tests read its jar. -->

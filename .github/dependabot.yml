@@ -17,9 +17,6 @@ updates:
       # The starter is compiled against the oldest major version that it supports.
       - dependency-name: "org.springframework.*"
         update-types: ["version-update:semver-major"]
-      # The client library stays on the Netty line of ZooKeeper's client.
-      - dependency-name: "io.netty:*"
-        update-types: ["version-update:semver-minor"]
       # The launcher's jar patches ZooKeeper's classes, so a new release line needs a decision.
       - dependency-name: "org.apache.zookeeper:*"
         update-types: ["version-update:semver-major", "version-update:semver-minor"]

@@ -11,8 +11,6 @@
   <description>Client-side leader election on a ZooKeeper tree</description>
 
   <properties>
-    <!-- The version that ZooKeeper's client is built with, so that a service does not get modules of two Netty lines. -->
-    <netty.version>4.1.138.Final</netty.version>
     <maven.javadoc.skip>false</maven.javadoc.skip>
     <test.perCpu>3</test.perCpu>
   </properties>
@@ -21,13 +19,13 @@
     <dependency>
       <groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId>
       <exclusions>
-        <!-- TLS uses the JDK's provider; applications that want OpenSSL add it. Clients before 3.10 would bring it. -->
+        <!--
+          TLS uses the JDK's provider; applications that want OpenSSL add it. The client's TLS socket refers to the epoll classes even
+          without a native transport, and netty-transport-native-epoll brings the matching version.
+        -->
         <exclusion><groupId>io.netty</groupId><artifactId>netty-tcnative-boringssl-static</artifactId></exclusion>
       </exclusions>
     </dependency>
-    <!-- ZooKeeper needs these for TLS, but declares them optional. Its socket refers to the epoll classes on every platform. -->
-    <dependency><groupId>io.netty</groupId><artifactId>netty-handler</artifactId></dependency>
-    <dependency><groupId>io.netty</groupId><artifactId>netty-transport-native-epoll</artifactId><classifier>linux-x86_64</classifier></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
     <!-- For CandidacyMetrics. Applications that use it already have Micrometer. -->
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId><version>${micrometer.version}</version><optional>true</optional></dependency>

@@ -120,7 +120,7 @@
                 <jar destfile="${project.build.directory}/launcher/merged.jar" compress="false" duplicate="preserve">
                   <fileset dir="src/main/launcher"/>
                   <zipfileset src="${project.build.directory}/${project.build.finalName}.jar"/>
-                  <zipgroupfileset dir="${project.build.directory}/lib" includes="*.jar"/>
+                  <zipgroupfileset dir="${project.build.directory}/lib" includes="*.jar" excludes="netty-tcnative-boringssl-static-*"/>
                 </jar>
                 <!-- Replace the jar by renaming, because servers may be running from the previous one. -->
                 <java classname="io.matriarch.bundle.BundleJar" classpathref="maven.compile.classpath" fork="true" failonerror="true">

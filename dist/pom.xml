@@ -46,6 +46,7 @@
             <goals><goal>copy-dependencies</goal></goals>
             <configuration>
               <includeScope>runtime</includeScope>
+              <excludeArtifactIds>netty-tcnative-boringssl-static</excludeArtifactIds>
               <outputDirectory>${project.build.directory}/libraries</outputDirectory>
               <overWriteSnapshots>true</overWriteSnapshots>
             </configuration>
@@ -58,6 +59,7 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <excludeGroupIds>io.matriarch</excludeGroupIds>
+              <excludeArtifactIds>netty-tcnative-boringssl-static</excludeArtifactIds>
               <includes>META-INF/LICENSE*,META-INF/NOTICE*,META-INF/license/*</includes>
               <useSubDirectoryPerArtifact>true</useSubDirectoryPerArtifact>
               <outputDirectory>${project.build.directory}/licenses</outputDirectory>

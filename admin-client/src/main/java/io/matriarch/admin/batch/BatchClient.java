@@ -80,15 +80,14 @@ public final class BatchClient extends ZooKeeper {
         chroot = Objects.requireNonNullElse(new ConnectStringParser(servers).getChrootPath(), "");
     }
 
-    /** Starts to connect to one server, with this session ID and password. Allows read-only mode. */
-    public BatchClient(
-            String server, int timeoutMillis, Watcher watcher, long sessionId, byte[] password, ZKClientConfig config)
+    /** Starts to connect to one server, and sends {@code password} with the request for a new session. Allows read-only mode. */
+    public BatchClient(String server, int timeoutMillis, Watcher watcher, byte[] password, ZKClientConfig config)
             throws IOException {
         super(
                 server,
                 timeoutMillis,
                 watcher,
-                sessionId,
+                0,
                 password,
                 true,
                 new StaticHostProvider(new ConnectStringParser(server).getServerAddresses()),

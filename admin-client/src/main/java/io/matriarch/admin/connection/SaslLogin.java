@@ -100,12 +100,9 @@ public final class SaslLogin {
         InetAddress address = selected != null ? selected : InetAddress.getByName(server.host());
         boolean isCanonical = settings.getBoolean(ZKClientConfig.ZK_SASL_CLIENT_CANONICALIZE_HOSTNAME, true)
                 && !address.getCanonicalHostName().equals(address.getHostAddress());
-        String host = settings.getBoolean(ZKClientConfig.ZK_SASL_CLIENT_ALLOW_REVERSE_DNS, false)
-                ? address.getHostName()
-                : server.host();
         return settings.getProperty(
                         ZKClientConfig.ZK_SASL_CLIENT_USERNAME, ZKClientConfig.ZK_SASL_CLIENT_USERNAME_DEFAULT)
-                + "/" + (isCanonical ? address.getCanonicalHostName() : host);
+                + "/" + (isCanonical ? address.getCanonicalHostName() : address.getHostName());
     }
 
     private static byte @Nullable [] respond(Subject subject, SaslClient client, byte[] challenge)

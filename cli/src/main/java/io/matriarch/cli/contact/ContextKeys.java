@@ -39,7 +39,6 @@ final class ContextKeys {
                         "sasl.clientconfig",
                         "sasl.client.username",
                         "sasl.client.canonicalize.hostname",
-                        "sasl.client.allowReverseDnsLookup",
                         "server.principal",
                         "server.realm")
                 .forEach(key -> keys.add(CLIENT + key));

@@ -260,7 +260,6 @@ public final class SessionPool implements AutoCloseable {
                             route.address().toString(),
                             SESSION_MILLIS,
                             watcher,
-                            route.sessionId(),
                             route.password().toByteArray(),
                             identity.settings());
             identity.authenticate(client);

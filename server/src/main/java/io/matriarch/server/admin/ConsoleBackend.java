@@ -117,9 +117,7 @@ final class ConsoleBackend implements PageServer {
         }
         identities.add(new Id("ip", ownAddress()));
         return new SessionRoute(
-                new HostPort(ConsolePage.LOOPBACK, privatePort),
-                ConsoleTickets.NEW_SESSION,
-                tickets.issue(identities, issuedSeconds(caller)));
+                new HostPort(ConsolePage.LOOPBACK, privatePort), tickets.issue(identities, issuedSeconds(caller)));
     }
 
     private static List<Id> verified(List<Proof> proofs) {

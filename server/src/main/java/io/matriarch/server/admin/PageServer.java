@@ -70,9 +70,9 @@ public interface PageServer {
     /** Returns the server's client address. */
     HostPort clientAddress();
 
-    /** The private address, and the session ID and password with which a new session gets its caller's verified identities. */
+    /** The private address and the session password with which a session gets its caller's verified identities. */
     @Internal
-    record SessionRoute(HostPort address, long sessionId, Bytes password) {}
+    record SessionRoute(HostPort address, Bytes password) {}
 
     /** Returns how to open a session for {@code caller}, or null if a plaintext connection to {@link #clientAddress} is enough. */
     @Internal

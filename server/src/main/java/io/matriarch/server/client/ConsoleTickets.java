@@ -31,9 +31,6 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public final class ConsoleTickets {
-    /** The session ID that requests a new session. Compat: with the usual 0, ZooKeeper's client sends no password. */
-    public static final long NEW_SESSION = -1;
-
     private static final int SECRET_BYTES = 32;
     private static final int MAX_FRAME_BYTES = 16 << 10;
 
@@ -103,13 +100,12 @@ public final class ConsoleTickets {
     }
 
     private static ByteBuf withSessionPassword(ConnectRequest request, SessionPasswords passwords) {
-        long sessionId = request.sessionId() == NEW_SESSION ? 0 : request.sessionId();
         Bytes frame = new ConnectRequest(
                         request.protocolVersion(),
                         request.lastZxidSeen(),
                         request.timeoutMillis(),
-                        sessionId,
-                        passwords.of(sessionId),
+                        request.sessionId(),
+                        passwords.of(request.sessionId()),
                         true,
                         request.readOnly())
                 .encode();

@@ -121,8 +121,7 @@ class ZooKeeperConfigComparisonTest {
         try {
             new QuorumPeerConfig().parse(dir.resolve("zoo.cfg").toString());
             return true;
-        } catch (QuorumPeerConfig.ConfigException | StringIndexOutOfBoundsException e) {
-            // ZooKeeper 3.10 throws the second for an empty autopurge.purgeInterval.
+        } catch (QuorumPeerConfig.ConfigException e) {
             return false;
         } finally {
             System.setProperties(before);

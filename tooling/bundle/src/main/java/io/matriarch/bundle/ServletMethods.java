@@ -23,7 +23,7 @@ final class ServletMethods {
     private static byte[] rewrite(byte[] classFile) {
         ClassNode type = new ClassNode();
         new ClassReader(classFile).accept(type, 0);
-        type.methods.removeIf(method -> method.desc.contains("Ljakarta/servlet/"));
+        type.methods.removeIf(method -> method.desc.contains("Ljavax/servlet/"));
         ClassWriter writer = new ClassWriter(0);
         type.accept(writer);
         return writer.toByteArray();

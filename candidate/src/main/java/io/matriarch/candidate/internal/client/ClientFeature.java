@@ -8,6 +8,8 @@ public enum ClientFeature {
     RECURSIVE_WATCHES("3.6", "org.apache.zookeeper.AddWatchMode"),
     GET_EPHEMERALS("3.6", "org.apache.zookeeper.AsyncCallback$EphemeralsCallback"),
     DNS_SRV("3.10", "org.apache.zookeeper.client.HostProviderFactory"),
+    /** Paths and watchers pass through a class for the chroot, which breaks {@code removeAllWatches} in 3.10.0. */
+    CHROOT_WRAPPERS("3.10", "org.apache.zookeeper.client.Chroot"),
     /** SASL does not look up the name of an IP address by default. */
     SASL_WITHOUT_LOOKUP("3.10", "org.apache.zookeeper.client.ZooKeeperOptions");
 

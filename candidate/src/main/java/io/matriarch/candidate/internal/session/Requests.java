@@ -208,6 +208,14 @@ public final class Requests {
                         null));
     }
 
+    /** Removes one watcher from the client. The server keeps its watch. */
+    void forgetWatcher(String path, Watcher watcher, Watcher.WatcherType type) {
+        submit(
+                path,
+                0,
+                done -> client.removeWatches(path, watcher, type, true, (_, _, _) -> answer(done, () -> {}), null));
+    }
+
     public void multi(List<Op> ops, MultiCallback then) {
         List<Op> own = List.copyOf(ops);
         window.submit(

@@ -1,5 +1,6 @@
 package io.matriarch.candidate.internal.session;
 
+import io.matriarch.candidate.internal.client.ClientFeature;
 import io.matriarch.candidate.internal.znode.ResultCodes;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -176,6 +177,9 @@ final class Watches {
         Requests.on(watch.client).removeAllWatches(watch.path, type, true, (code, path, context) -> {
             if (ResultCodes.codeOf(code) == Code.UNIMPLEMENTED) {
                 canRemove = false;
+            } else if (ResultCodes.codeOf(code) == Code.NOWATCHER && ClientFeature.CHROOT_WRAPPERS.isAvailable()) {
+                // Compat: with a chroot, this client forgets only a watcher that the request names.
+                Requests.on(watch.client).forgetWatcher(watch.path, watch, type);
             }
         });
     }

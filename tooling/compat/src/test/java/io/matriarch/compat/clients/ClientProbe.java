@@ -12,6 +12,7 @@ import io.matriarch.harness.proxy.ClientProxy;
 import io.matriarch.harness.proxy.TcpProxy;
 import io.matriarch.harness.tls.KeyStores;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -26,6 +27,8 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.management.JMException;
+import javax.management.ObjectName;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.client.ConnectStringParser;
 import org.apache.zookeeper.client.StaticHostProvider;
@@ -66,6 +69,7 @@ public final class ClientProbe {
             print(
                     "tree",
                     () -> session.watchTree(probe.root + "/lock", event -> {}).awaitComplete(TIMEOUT));
+            print("closed watches", probe::closedWatches);
         }
         print("lost reply", probe::lostReply);
         print("host provider", probe::hostProvider);
@@ -107,6 +111,42 @@ public final class ClientProbe {
                 session.job(root + "/job", Schedule.every(Duration.ofMillis(100)), due -> runs.countDown())) {
             return runs.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                     && !job.runs().isEmpty();
+        }
+    }
+
+    /** With a chroot, client 3.10.0 keeps the watchers that removeAllWatches should remove. */
+    private boolean closedWatches() throws Exception {
+        try (ElectionSession session =
+                ElectionSession.builder("127.0.0.1:" + port + root).start()) {
+            long before = liveWatches();
+            for (int i = 0; i < 20; i++) {
+                CompletableFuture<Object> isSet = new CompletableFuture<>();
+                try (var _ = session.watchContent("/watched" + i, isSet::complete)) {
+                    isSet.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+                    if (liveWatches() == 0) {
+                        throw new IllegalStateException("the histogram does not show an open watch");
+                    }
+                }
+            }
+            return Await.isTrueWithin(TIMEOUT, () -> liveWatches() < before + 10);
+        }
+    }
+
+    private static long liveWatches() {
+        try {
+            String histogram = (String) ManagementFactory.getPlatformMBeanServer()
+                    .invoke(
+                            new ObjectName("com.sun.management:type=DiagnosticCommand"),
+                            "gcClassHistogram",
+                            new Object[] {null},
+                            new String[] {String[].class.getName()});
+            return histogram
+                    .lines()
+                    .filter(line -> line.endsWith(".Watches$Watch"))
+                    .mapToLong(line -> Long.parseLong(line.trim().split(" +")[1]))
+                    .sum();
+        } catch (JMException e) {
+            throw new IllegalStateException(e);
         }
     }
 

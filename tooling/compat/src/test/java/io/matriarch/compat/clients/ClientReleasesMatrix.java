@@ -116,7 +116,14 @@ class ClientReleasesMatrix {
 
         assertThat(outcomes).doesNotContainKey("uncaught");
         for (String scenario : List.of(
-                "election", "lock", "job", "lost reply", "host provider", "silent server", "silent TLS server")) {
+                "election",
+                "lock",
+                "job",
+                "closed watches",
+                "lost reply",
+                "host provider",
+                "silent server",
+                "silent TLS server")) {
             assertThat(outcomes).containsEntry(scenario, "true");
         }
         for (String scenario : List.of("TLS failure", "wrong host", "wrong host in FIPS mode")) {
