@@ -14,7 +14,7 @@ set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd -P)
 refuse() { echo "$*; see the first lines of $0" >&2; exit 2; }
 [ "$(id -u)" = 0 ] || refuse "this test requires root"
-for program in helm kubectl etcd kube-apiserver kube-controller-manager kube-scheduler bwrap ip nc openssl python3 wget; do
+for program in java helm kubectl etcd kube-apiserver kube-controller-manager kube-scheduler bwrap ip nc openssl python3 wget; do
     command -v $program > /dev/null || refuse "no $program in PATH"
 done
 tarball=${TARBALL:-$(compgen -G "$here/../target/matriarch-*.tar.gz")} || refuse "no tarball in dist/target"
@@ -24,7 +24,9 @@ chmod 755 "$WORK"
 export WORK CHART=${CHART:-$here/matriarch} KUBECONFIG=$WORK/kubeconfig PYTHONDONTWRITEBYTECODE=1
 mkdir "$WORK"/{bin,exec,images,logs,matriarch,released}
 tar -xf "$tarball" --strip-components=1 -C "$WORK/matriarch"
-env -i PATH=/usr/bin "$WORK/matriarch/bin/matriarch" prepare > /dev/null
+JAVA_BIN=$(dirname "$(readlink -f "$(command -v java)")")
+export JAVA_BIN
+env -i PATH="$JAVA_BIN:/usr/bin" "$WORK/matriarch/bin/matriarch" prepare > /dev/null
 # The released chart and its scripts run with this build's server.
 git -C "$here/../.." archive 5d536485 dist/kubernetes/matriarch dist/container | tar -x -C "$WORK/released"
 ln -s "$WORK/released/dist/container" "$WORK/images/released"

@@ -135,6 +135,7 @@ apache() {
 debian() {
     ln -sfn conf_example /etc/zookeeper/conf
     cp $jar /usr/share/java/zookeeper.jar
+    echo "JAVA=$(command -v java)" >> /etc/zookeeper/conf/environment
     mkdir -p /var/log/zookeeper /var/lib/zookeeper
     chown zookeeper: /var/log/zookeeper /var/lib/zookeeper
     step "/etc/init.d/zookeeper start" /etc/init.d/zookeeper start

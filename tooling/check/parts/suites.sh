@@ -324,7 +324,7 @@ container() {
 chart() {
     need_namespaces
     need_history
-    need bwrap=bubblewrap nc=netcat-openbsd openssl python3 /usr/bin/java=default-jre-headless
+    need bwrap=bubblewrap nc=netcat-openbsd openssl python3
     need_kubernetes
     ready
     build dist

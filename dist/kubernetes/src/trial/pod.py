@@ -100,7 +100,8 @@ class Pod:
 
     def start(self, container, image):
         self.update_volumes()
-        variables = IMAGE["ENV"].replace("$PATH", "/opt/container:/usr/bin:/usr/sbin").split() + [f"HOSTNAME={self.name}", "HOME=/"]
+        programs = f"/opt/container:{os.environ['JAVA_BIN']}:/usr/bin:/usr/sbin"
+        variables = IMAGE["ENV"].replace("$PATH", programs).split() + [f"HOSTNAME={self.name}", "HOME=/"]
         variables += [f"{variable['name']}={variable['value']}" for variable in container.get("env", [])]
         user = ["setpriv", "--reuid=1000", "--regid=1000", "--clear-groups", "--no-new-privs", "env", "-i", *variables]
         sandbox = f"""nsenter -t {self.sandbox.pid} -n -u bwrap --unshare-pid --as-pid-1 --proc /proc --dev /dev --ro-bind /usr /usr
