@@ -21,6 +21,7 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -89,6 +90,16 @@ class ConsoleIdentityTest {
             assertThat(response.body()).contains("--user-configuration");
             assertThat(send(console, "GET", "znode?path=/db", "").body()).contains("original");
         }
+    }
+
+    @Test
+    void usersDoNotGetASharedKeyStoreForClients() throws Exception {
+        start("ssl.clientAuth=want");
+        ZKClientConfig users = client("user");
+        users.setProperty(
+                "zookeeper.ssl.client.keyStore.location", keyStore("console").toString());
+
+        assertSeparate(users);
     }
 
     private void assertSeparate(ZKClientConfig userSettings) throws Exception {

@@ -23,7 +23,7 @@ final class UserSettings {
     static ZKClientConfig withoutIdentityOf(ZKClientConfig own, ZKClientConfig users) {
         Map<String, @Nullable String> overrides = new HashMap<>();
         for (String key : certificateKeys()) {
-            if (isSame(own.getProperty(key, ""), users.getProperty(key, ""))) {
+            if (isSame(configured(own, key), configured(users, key))) {
                 overrides.put(key, null);
             }
         }
@@ -31,6 +31,11 @@ final class UserSettings {
             overrides.put(ZKClientConfig.ENABLE_CLIENT_SASL_KEY, "false");
         }
         return ClientAccess.overriding(users, overrides);
+    }
+
+    /** A view also reports a separate key store for clients under the common key. */
+    private static String configured(ZKClientConfig settings, String key) {
+        return ClientAccess.overriding(settings, Map.of()).getProperty(key, "");
     }
 
     /** A copy of a key store, another path to it, or the other file of its pair has the same identity. */
