@@ -80,16 +80,25 @@ public final class LineEditor implements AutoCloseable {
             builder.variable(LineReader.HISTORY_FILE, history);
         }
         LineReader reader = builder.build();
-        reader.getWidgets().put(LineReader.CALLBACK_INIT, () -> enableSignals(terminal));
+        reader.getWidgets().put(LineReader.CALLBACK_INIT, () -> keepSignals(terminal));
         return reader;
     }
 
-    /** JLine's raw mode disables the keys for signals, so Ctrl-Z would not suspend the shell. */
-    private static boolean enableSignals(Terminal terminal) {
+    /** JLine's raw mode disables the keys for signals, so Ctrl-Z would not suspend the shell. It enters that mode again after fg. */
+    private static boolean keepSignals(Terminal terminal) {
+        enableSignals(terminal);
+        Terminal.SignalHandler resume = terminal.handle(Terminal.Signal.CONT, Terminal.SignalHandler.SIG_DFL);
+        terminal.handle(Terminal.Signal.CONT, signal -> {
+            resume.handle(signal);
+            enableSignals(terminal);
+        });
+        return true;
+    }
+
+    private static void enableSignals(Terminal terminal) {
         Attributes attributes = terminal.getAttributes();
         attributes.setLocalFlag(Attributes.LocalFlag.ISIG, true);
         terminal.setAttributes(attributes);
-        return true;
     }
 
     /**

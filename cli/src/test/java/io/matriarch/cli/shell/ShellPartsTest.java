@@ -20,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jline.reader.Candidate;
+import org.jline.reader.Completer;
 import org.jline.reader.History;
 import org.jline.reader.LineReader;
 import org.jline.reader.Parser;
@@ -27,6 +28,7 @@ import org.jline.reader.impl.DefaultParser;
 import org.jline.reader.impl.LineReaderImpl;
 import org.jline.terminal.Attributes.LocalFlag;
 import org.jline.terminal.Size;
+import org.jline.terminal.Terminal;
 import org.jline.terminal.impl.DumbTerminal;
 import org.jline.terminal.impl.LineDisciplineTerminal;
 import org.junit.jupiter.api.AfterEach;
@@ -171,17 +173,18 @@ class ShellPartsTest {
     }
 
     @Test
-    void keysForSignalsWorkAtThePrompt() throws Exception {
+    void keysForSignalsWorkAtThePrompt_alsoAfterFg() throws Exception {
         List<Boolean> hasSignals = new ArrayList<>();
         try (LineDisciplineTerminal terminal =
                 new LineDisciplineTerminal("test", "xterm", OutputStream.nullOutputStream(), StandardCharsets.UTF_8)) {
             terminal.setSize(Size.of(80, 24));
             terminal.processInputBytes("l\t\n".getBytes(StandardCharsets.UTF_8));
-            LineEditor.reader(
-                            terminal,
-                            (_, _, _) -> hasSignals.add(terminal.getAttributes().getLocalFlag(LocalFlag.ISIG)),
-                            null)
-                    .readLine("> ");
+            Completer probe = (_, _, _) -> {
+                hasSignals.add(terminal.getAttributes().getLocalFlag(LocalFlag.ISIG));
+                terminal.raise(Terminal.Signal.CONT);
+                hasSignals.add(terminal.getAttributes().getLocalFlag(LocalFlag.ISIG));
+            };
+            LineEditor.reader(terminal, probe, null).readLine("> ");
         }
         assertThat(hasSignals).containsOnly(true);
     }
