@@ -2,7 +2,7 @@
 # try.sh [WORD...]: tests the chart on a real Kubernetes control plane, with real servers in its pods. WORDs select tests by name.
 # The tests update, scale, break and recover a release. They fail if writes stop while a pod is replaced.
 # src/trial has the tests, and a model of the kubelet. Everything runs in private namespaces without a route to the outside.
-# Takes about 25 minutes and requires root, Python 3.9, and a Java runtime below /usr.
+# Takes about 25 minutes and requires root, Python 3.9, and a Java runtime that all users can read.
 #
 #   apt-get install --no-install-recommends bubblewrap iproute2 netcat-openbsd openssl wget
 #   micromamba create -p DIR -c conda-forge kubernetes-helm kubernetes-server kubernetes-client etcd
@@ -24,9 +24,9 @@ chmod 755 "$WORK"
 export WORK CHART=${CHART:-$here/matriarch} KUBECONFIG=$WORK/kubeconfig PYTHONDONTWRITEBYTECODE=1
 mkdir "$WORK"/{bin,exec,images,logs,matriarch,released}
 tar -xf "$tarball" --strip-components=1 -C "$WORK/matriarch"
-JAVA_BIN=$(dirname "$(readlink -f "$(command -v java)")")
-export JAVA_BIN
-env -i PATH="$JAVA_BIN:/usr/bin" "$WORK/matriarch/bin/matriarch" prepare > /dev/null
+JDK=$(readlink -f "$(command -v java)")
+export JDK=${JDK%/bin/java}
+env -i PATH="$JDK/bin:/usr/bin" "$WORK/matriarch/bin/matriarch" prepare > /dev/null
 # The released chart and its scripts run with this build's server.
 git -C "$here/../.." archive 5d536485 dist/kubernetes/matriarch dist/container | tar -x -C "$WORK/released"
 ln -s "$WORK/released/dist/container" "$WORK/images/released"

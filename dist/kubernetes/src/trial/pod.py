@@ -100,7 +100,7 @@ class Pod:
 
     def start(self, container, image):
         self.update_volumes()
-        programs = f"/opt/container:{os.environ['JAVA_BIN']}:/usr/bin:/usr/sbin"
+        programs = f"/opt/container:{os.environ['JDK']}/bin:/usr/bin:/usr/sbin"
         variables = IMAGE["ENV"].replace("$PATH", programs).split() + [f"HOSTNAME={self.name}", "HOME=/"]
         variables += [f"{variable['name']}={variable['value']}" for variable in container.get("env", [])]
         user = ["setpriv", "--reuid=1000", "--regid=1000", "--clear-groups", "--no-new-privs", "env", "-i", *variables]
@@ -109,6 +109,7 @@ class Pod:
             --symlink opt/container/docker-entrypoint.sh /docker-entrypoint.sh""".split()
         for source, target in ((WORK / "hosts", "/etc/hosts"), (WORK / "matriarch", "/opt/matriarch"), (image, "/opt/container")):
             sandbox += ["--ro-bind", source, target]
+        sandbox += ["--ro-bind", os.environ["JDK"], os.environ["JDK"]]
         writable = {volume["name"] for volume in self.spec["volumes"] if {"emptyDir", "persistentVolumeClaim"} & volume.keys()}
         for mount in container["volumeMounts"]:
             sandbox += ["--bind" if mount["name"] in writable else "--ro-bind", self.directory / mount["name"], mount["mountPath"]]
