@@ -159,7 +159,8 @@ prepare() {
         fail "could not create the class archive; ${1}s will start more slowly"
     }
     # Delete the archives of previous Java runtimes.
-    find "$classes" -type f -name 'classes-*' ! -name "${stem}[.-]*" -mtime +7 -exec rm -f {} +
+    find "$classes" \( -name 'classes-*.jsa' -o -name 'classes-*.aot' -o -name 'classes-*.tried' \) ! -name "${stem}[.-]*" -mtime +7 \
+        -exec rm -f {} +
     mv -f "$archive.new" "$archive" || exit
     rm -rf "$work" "$archive.new.config" "$archive.tried" "$lock"
     trap - EXIT

@@ -65,6 +65,15 @@ class ClientArchiveTest {
         assertThat(shell("rm lib/*-client.aot; bin/matriarch version")).containsPattern("classes-\\d+.aot");
     }
 
+    @Test
+    void prepare_deletesOnlyOldArchives() {
+        shell("cd lib; touch -d 2020-01-01 classes-1.aot classes-1.jsa classes-of-a-provider.jar");
+        shell("bin/matriarch prepare");
+        assertThat(home.resolve("lib").toFile().list())
+                .contains("classes-of-a-provider.jar")
+                .doesNotContain("classes-1.aot", "classes-1.jsa");
+    }
+
     private String shell(String script) {
         return Installation.isolated(ProcessCommand.shell(script))
                 .in(home)
