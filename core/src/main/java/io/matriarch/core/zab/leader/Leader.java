@@ -271,8 +271,10 @@ public final class Leader implements ZabRole, LearnerLinks.Handler {
         links.pingAfter(next == Phase.BROADCAST ? 0 : zab.limits().tickMillis() / 2);
     }
 
+    /** Starts the phase's timeout. It excludes the wait for an earlier leader's lease, which another election would not shorten. */
     private void awaitQuorum() {
-        phaseDeadlineNanos = zab.now().plusMillis(zab.limits().initMillis());
+        long leaseMillis = phase == Phase.SYNCHRONIZATION ? zab.promise().remainingMillis() : 0;
+        phaseDeadlineNanos = zab.now().plusMillis(leaseMillis + zab.limits().initMillis());
     }
 
     // --- learners, before the leader is established --------------------------------------------------------------

@@ -73,13 +73,19 @@ public final class LeasePromise {
         waiting = acknowledge;
         advance();
         if (waiting != null) {
-            long millis = (endNanos - clock.now().nanos()) / 1_000_000;
             out.trace(new TraceEvent.Notice(
                     TraceEvent.Topic.ZAB,
-                    "waiting for a read lease to end, for up to " + millis
+                    "waiting for a read lease to end, for up to " + remainingMillis()
                             + " ms: the last leader may be among servers " + holders
                             + ", and may not know that it is being replaced"));
         }
+    }
+
+    /** The longest time for which the promise can still hold; 0 if it is over. */
+    public long remainingMillis() {
+        return holders.isEmpty()
+                ? 0
+                : Math.max(0, Now.millis(endNanos - clock.now().nanos()));
     }
 
     /** Discards the waiting acknowledgment. */
