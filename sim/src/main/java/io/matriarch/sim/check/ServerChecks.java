@@ -436,7 +436,7 @@ public final class ServerChecks {
         } else if (event instanceof TraceEvent.Warning warning && warning.text().startsWith("a quorum disagrees")) {
             digests.lostDispute();
         } else if (event instanceof TraceEvent.Notice notice && notice.text().startsWith("waiting for a read lease")) {
-            wire.awaitsLease();
+            wire.awaitsLease(localNanos);
         } else if (event instanceof TraceEvent.ReadOnlyChanged) {
             readOnly.ended();
             staleLeaders.ended(sid);
@@ -453,7 +453,7 @@ public final class ServerChecks {
             staleLeaders.leads(sid, servedEpoch);
         } else if (event instanceof TraceEvent.RoleChanged changed) {
             if (changed.from() == PeerState.LEADING) {
-                wire.roleEnded(isServing);
+                wire.roleEnded(isServing, localNanos);
                 votes.leadershipEnded();
             } else if (changed.from() == PeerState.FOLLOWING && !isOfSilence(changed.reason())) {
                 leftLeader();

@@ -4,6 +4,7 @@ import static io.matriarch.sim.check.InvariantViolation.require;
 import static java.util.Objects.requireNonNull;
 
 import io.matriarch.core.port.LinkId;
+import io.matriarch.core.zab.role.LeasePromise;
 import io.matriarch.wire.JuteReader;
 import io.matriarch.wire.quorum.AckEpoch;
 import io.matriarch.wire.quorum.LeadTransfer;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -79,7 +81,8 @@ public final class WireChecks {
 
     private boolean isHistoryFinal;
     private boolean isConfigurationAgreed;
-    private boolean awaitsLease;
+    /** The local time until which this leader may withhold its own acknowledgment (ZAB-R41). */
+    private long leaseEndNanos = Long.MIN_VALUE;
 
     /**
      * Creates the checks.
@@ -102,9 +105,9 @@ public final class WireChecks {
     }
 
     /** Checks the end of a leadership. {@code isEstablished} is true if the leader was serving. */
-    void roleEnded(boolean isEstablished) {
-        IntPredicate acked = voter -> voter == sid ? !awaitsLease : newLeaderAcks.contains(voter);
-        boolean isDue = newLeaderSent >= 0 && pendingEpochTicket == 0;
+    void roleEnded(boolean isEstablished, long localNanos) {
+        IntPredicate acked = voter -> voter == sid || newLeaderAcks.contains(voter);
+        boolean isDue = newLeaderSent >= 0 && pendingEpochTicket == 0 && localNanos > leaseEndNanos;
         require(
                 !isDue || isEstablished || isConfigurationAgreed || !quorums.isQuorumOfVotes(acked),
                 Invariant.NEWLEADER_ACK_COUNTED,
@@ -122,8 +125,8 @@ public final class WireChecks {
     }
 
     /** Records that the server withholds its own acknowledgment of NEWLEADER for an earlier leader's lease (ZAB-R41). */
-    void awaitsLease() {
-        awaitsLease = true;
+    void awaitsLease(long localNanos) {
+        leaseEndNanos = localNanos + TimeUnit.MILLISECONDS.toNanos(LeasePromise.MAX_MILLIS);
     }
 
     /** Records that the server starts to store currentEpoch. A leader is not established until that is durable (ZAB-R2). */
@@ -196,7 +199,7 @@ public final class WireChecks {
     }
 
     private void forgetLeadership() {
-        awaitsLease = false;
+        leaseEndNanos = Long.MIN_VALUE;
         isHistoryFinal = false;
         isConfigurationAgreed = false;
         newLeaderAcks.clear();

@@ -33,6 +33,9 @@ final class HostChecks {
     private boolean wasServing;
     private PeerState roleBefore = PeerState.LOOKING;
     private boolean isNotified;
+    /** A configuration that this step stored after a notification, and that no establishment of this leader has explained yet. */
+    private @Nullable Configuration unexplained;
+
     private @Nullable Consumer<String> refusals;
 
     HostChecks(SimHost host, ServerChecks checks) {
@@ -57,6 +60,7 @@ final class HostChecks {
     void restarted() {
         wasServing = false;
         roleBefore = PeerState.LOOKING;
+        unexplained = null;
         checks.restarted(!host.isMatriarch());
         earlyVotes.restarted();
         linksInSnapshot.clear();
@@ -163,20 +167,28 @@ final class HostChecks {
             staysInItsRole(trace.event());
         }
         if (effect instanceof Effect.StoreConfiguration store) {
-            mayBeAdopted(store);
+            mayBeAdopted(store.committed());
+        } else if (effect instanceof Effect.Trace trace && trace.event() instanceof TraceEvent.LeaderEstablished) {
+            unexplained = null; // a notification can end the wait for a lease (ZAB-R41)
         }
         checks.emitted(effect, localNanos());
         earlyVotes.emitted(effect, wasServing);
     }
 
-    private void mayBeAdopted(Effect.StoreConfiguration store) {
-        boolean isAdoptedLate = isNotified && roleBefore != PeerState.LOOKING;
-        if (isAdoptedLate || !host.world().plan().isReconfigurable()) {
-            throw new InvariantViolation(
-                    Invariant.ADOPTED_WHILE_LOOKING,
-                    "server " + host.sid() + ", " + roleBefore + ", adopts "
-                            + store.committed().text() + (isNotified ? " from a notification" : ""));
+    private void mayBeAdopted(Configuration stored) {
+        if (!host.world().plan().isReconfigurable()) {
+            throw adopted(stored);
         }
+        if (isNotified && roleBefore != PeerState.LOOKING) {
+            unexplained = stored;
+        }
+    }
+
+    private InvariantViolation adopted(Configuration stored) {
+        return new InvariantViolation(
+                Invariant.ADOPTED_WHILE_LOOKING,
+                "server " + host.sid() + ", " + roleBefore + ", adopts " + stored.text()
+                        + (isNotified ? " from a notification" : ""));
     }
 
     /** Checks the effects of a step that ends without a tree (ZAB-R34). */
@@ -211,6 +223,9 @@ final class HostChecks {
     void stepped(Peer peer, PeerStatus status) {
         if (!isChecked()) {
             return;
+        }
+        if (unexplained != null) {
+            throw adopted(unexplained);
         }
         if (host.world().plan().isReconfigurable()) {
             showsWhatIsAgreed(status);
