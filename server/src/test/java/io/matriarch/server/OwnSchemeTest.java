@@ -46,6 +46,9 @@ class OwnSchemeTest {
         @Override
         public @Nullable String identify(byte[] proof, String address) {
             String text = new String(proof, StandardCharsets.UTF_8);
+            if (text.equals("needs a library")) {
+                throw new NoClassDefFoundError("com/example/Missing");
+            }
             if (text.equals(PREFIX + "slow")) {
                 ASKED.countDown();
                 try {
@@ -78,14 +81,27 @@ class OwnSchemeTest {
         return client.create(path, new byte[0], ZooDefs.Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
     }
 
-    @Test
-    void itsUsersOwnTheirZnodes_andASlowAnswerKeepsNobodyElse() throws Exception {
+    private MatriarchServer start() throws Exception {
         Path file = Files.writeString(
                 dir.resolve("zoo.cfg"),
                 "dataDir=" + dir
                         + "\nclientPort=0\nclientPortAddress=127.0.0.1\nadmin.enableServer=false\nauthProvider.1="
                         + Tokens.class.getName() + "\n");
-        try (MatriarchServer server = MatriarchServer.start(ServerConfig.load(file))) {
+        return MatriarchServer.start(ServerConfig.load(file));
+    }
+
+    @Test
+    void aSchemeThatLacksAClassRejectsTheClient() throws Exception {
+        try (MatriarchServer server = start()) {
+            ZooKeeper client = client(server, "needs a library");
+            assertThatThrownBy(() -> create(client, "/a")).isInstanceOf(KeeperException.AuthFailedException.class);
+            closeClients();
+        }
+    }
+
+    @Test
+    void itsUsersOwnTheirZnodes_andASlowAnswerKeepsNobodyElse() throws Exception {
+        try (MatriarchServer server = start()) {
             ZooKeeper slow = client(server, "token of slow");
             ZooKeeper ann = client(server, "token of ann");
             ZooKeeper stranger = client(server, "nonsense");

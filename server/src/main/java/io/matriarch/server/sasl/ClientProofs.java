@@ -144,11 +144,11 @@ public final class ClientProofs {
         threads.execute(task);
     }
 
-    /** An exception from a mechanism or a custom scheme rejects only this client. */
+    /** An exception from a mechanism or a custom scheme, or a class that the scheme lacks, rejects only this client. */
     private static Verdict verdictOf(CredentialCheck judgement) {
         try {
             return judgement.make();
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | LinkageError e) {
             return Verdict.refused("the credentials could not be processed: " + e);
         }
     }
