@@ -42,18 +42,13 @@ install_backup_software() {
         [ ! -x "$home/bin/matriarch" ] || return 0
         require_package
     fi
-    case $prefix$package in
-        "$here"/*.deb)
-            command -v java > /dev/null || { apt-get update -qq && DEBIAN_FRONTEND=noninteractive apt-get satisfy -qq -y \
-                -o DPkg::Lock::Timeout=120 "$(dpkg-deb -f "$package" Depends)" > /dev/null 9<&-; }
-            ;;
-    esac
     say "installing Matriarch for the backup in $home"
     unpack
     case $package in
         *.deb)
             mkdir -p "$home.new/systemd"
             dpkg-deb --fsys-tarfile "$package" | tar -xOf - --wildcards '*/matriarch-backup.service' > "$home.new/systemd/${unit##*/}"
+            [ -n "$prefix" ] || with_backup_java "$home.new/bin/matriarch" version > /dev/null 2>&1 || install_dependencies
             ;;
     esac
     output=$(with_backup_java "$home.new/bin/matriarch" version 2>&1) || fail "$output"

@@ -179,10 +179,17 @@ require_package() {
     exit 4
 }
 
+# Contacts the package sources only if something is missing, such as a Java runtime of the required version.
+install_dependencies() {
+    set -- satisfy -qq -y -o DPkg::Lock::Timeout=120 "$(dpkg-deb -f "$package" Depends)"
+    DEBIAN_FRONTEND=noninteractive apt-get --no-download "$@" > /dev/null 2>&1 9<&- ||
+        { apt-get update -qq && DEBIAN_FRONTEND=noninteractive apt-get "$@" > /dev/null 9<&-; }
+}
+
 install_package() {
     [ -z "$prefix" ] || fail "the Debian package cannot be installed in $prefix; use the tarball"
     say "installing the Debian package"
-    command -v java > /dev/null || apt-get update -qq
+    install_dependencies
     output=$(DEBIAN_FRONTEND=noninteractive apt-get install -qq -y --reinstall --allow-downgrades -o DPkg::Lock::Timeout=120 \
         "$package" 2>&1 9<&-) || fail "$output"
 }
@@ -213,10 +220,11 @@ install_software() {
             home=/usr/share/matriarch
             ;;
         *.tar.gz)
-            command -v "${JAVA_HOME:+$JAVA_HOME/bin/}java" > /dev/null || fail "this host has no Java. Install Java 25 or later."
             [ ! -e "$home" ] || fail "$home exists, but is not an unpacked tarball. Move it away."
             say "installing Matriarch in $home"
             unpack
+            output=$(with_java "$(cat "$here/jvm.env" 2> /dev/null || true)" "$home.new/bin/matriarch" version 2>&1) ||
+                { rm -rf "$home.new" && fail "$output"; }
             mv "$home.new" "$home"
             ;;
         *) require_package ;;
