@@ -25,6 +25,7 @@ import org.pitest.mutationtest.engine.Mutater;
 import org.pitest.mutationtest.engine.MutationDetails;
 import org.pitest.mutationtest.engine.gregor.GregorMutater;
 import org.pitest.mutationtest.engine.gregor.config.Mutator;
+import org.pitest.mutationtest.incremental.NullHistory;
 
 /** Generates the mutants of elections, Zab, the roles, request processing and storage recovery, with PIT's default mutators and filters. */
 final class Mutants {
@@ -100,7 +101,8 @@ final class Mutants {
         options.setCodePaths(List.of(CLASSES.toString()));
         SettingsFactory settings = new SettingsFactory(options, PluginServices.makeForContextLoader());
         CodeSource code = settings.createCodeSource(options.getMutationClassPaths());
-        MutationInterceptor filters = settings.getInterceptor().createInterceptor(options, null, bytes, null, code);
+        MutationInterceptor filters =
+                settings.getInterceptor().createInterceptor(options, null, bytes, null, code, new NullHistory());
         filters.initialise(code);
         return filters;
     }
