@@ -223,8 +223,9 @@ install_software() {
             [ ! -e "$home" ] || fail "$home exists, but is not an unpacked tarball. Move it away."
             say "installing Matriarch in $home"
             unpack
-            output=$(with_java "$(cat "$here/jvm.env" 2> /dev/null || true)" "$home.new/bin/matriarch" version 2>&1) ||
-                { rm -rf "$home.new" && fail "$output"; }
+            [ -n "$prefix" ] || create_user
+            variables=$({ show jvm.env || true; cat "$here/jvm.env" || true; } 2> /dev/null)
+            output=$(with_java "$variables" "$home.new/bin/matriarch" version 2>&1) || { rm -rf "$home.new" && fail "$output"; }
             mv "$home.new" "$home"
             ;;
         *) require_package ;;
@@ -447,6 +448,7 @@ check() {
 update() {
     [ ! -d "$state/former" ] || fail "an earlier update is unfinished. Run 'matriarch deploy', or ./setup rollback."
     check
+    case $prefix$package in "$here"/*.deb) install_dependencies ;; esac
     rm -rf "$state/former.new" "$home.former"
     mkdir -m 0700 "$state/former.new"
     for name in $MANAGED; do
