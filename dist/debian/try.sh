@@ -203,9 +203,9 @@ check "uses these disks" '[ "$(ask get /first)" = first ] && backed_up second /d
 declare -A before
 for unit in $units; do before[$unit]=$(pid $unit); done
 mkdir -p /opt/old/bin && cp /bin/false /opt/old/bin/java && echo 'JAVA_VERSION="17.0.9"' > /opt/old/release
-echo 'JAVA_HOME="/opt/old"' >> /etc/default/matriarch
+echo '  JAVA_HOME="/opt/old" ' >> /etc/default/matriarch
 check "an upgrade with an old Java fails, and stops no server" '! dpkg -i /later.deb && [ "$(pid matriarch)" = "${before[matriarch]}" ]'
-sed -i '/^JAVA_HOME=/d' /etc/default/matriarch
+sed -i '/JAVA_HOME=/d' /etc/default/matriarch
 dpkg --configure matriarch
 for unit in $units; do check "an upgrade restarts $unit" 'within 20 "runs $unit" && [ "$(pid $unit)" != "${before[$unit]}" ]'; done
 systemctl stop matriarch-backup
