@@ -19,6 +19,9 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import net.bytebuddy.agent.ByteBuddyAgent;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.tree.ClassNode;
 
 /**
  * Tests a sample of mutants in one JVM, in the directory that {@code run.sh} has prepared. The first pass records which tests and seeds
@@ -206,7 +209,20 @@ public final class MutationRun {
 
     /** Initializes the class first, so that no static field is computed by a mutant. */
     private void define(String className, byte[] bytes) throws Exception {
-        instrumentation.redefineClasses(new ClassDefinition(Class.forName(className), bytes));
+        instrumentation.redefineClasses(
+                new ClassDefinition(Class.forName(className), withoutComponentAnnotations(bytes)));
+    }
+
+    /** Java 25 corrupts a redefined record if a component has a type annotation, such as {@code @Nullable} (JDK-8376185). */
+    private static byte[] withoutComponentAnnotations(byte[] bytes) {
+        ClassNode type = new ClassNode();
+        new ClassReader(bytes).accept(type, 0);
+        if (type.recordComponents != null) {
+            type.recordComponents.forEach(component -> component.visibleTypeAnnotations = null);
+        }
+        ClassWriter writer = new ClassWriter(0);
+        type.accept(writer);
+        return writer.toByteArray();
     }
 
     private int number(String option) {
