@@ -135,6 +135,7 @@
     <jakarta-jms.version>3.1.0</jakarta-jms.version>
     <jakarta-servlet.version>6.1.0</jakarta-servlet.version>
     <shedlock.version>7.6.0</shedlock.version>
+    <commons-io.version>2.22.0</commons-io.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <kubernetes-client.version>27.0.1</kubernetes-client.version>
     <snakeyaml.version>2.7</snakeyaml.version>
@@ -177,6 +178,7 @@
       <dependency><groupId>tools.jackson</groupId><artifactId>jackson-bom</artifactId><version>${jackson.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>${jackson2.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${junit.version}</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>commons-io</groupId><artifactId>commons-io</artifactId><version>${commons-io.version}</version></dependency>
       <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId><version>${hikari.version}</version></dependency>
       <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>${postgresql.version}</version></dependency>
       <dependency><groupId>org.mariadb.jdbc</groupId><artifactId>mariadb-java-client</artifactId><version>${mariadb.version}</version></dependency>

@@ -117,7 +117,7 @@ public final class ConfigurationFiles {
     public String keepOnly(Member own) throws IOException {
         Bytes before = content(configFile);
         StaticConfigFile zooCfg =
-                StaticConfigFile.of(TextFileDecoder.decode(before.toByteArray(), StandardCharsets.ISO_8859_1));
+                StaticConfigFile.of(TextFiles.decode(before.toByteArray(), StandardCharsets.ISO_8859_1));
         String after = zooCfg.withOnlyMember("server." + own.sid() + "=" + own.text());
         Bytes rewritten = Bytes.wrap(StaticConfigFile.escaped(after).getBytes(StandardCharsets.ISO_8859_1));
         // After a repeated recovery, the first copy is still the one with the former members.
@@ -174,7 +174,7 @@ public final class ConfigurationFiles {
         String dynamicFile = configFile + DYNAMIC + Long.toHexString(committed.version());
         Bytes before = files.exists(configFile) ? content(configFile) : Bytes.EMPTY;
         StaticConfigFile zooCfg =
-                StaticConfigFile.of(TextFileDecoder.decode(before.toByteArray(), StandardCharsets.ISO_8859_1));
+                StaticConfigFile.of(TextFiles.decode(before.toByteArray(), StandardCharsets.ISO_8859_1));
         String ownLine = committed.member(self) == null ? lineToJoinWith(zooCfg) : null;
         boolean listensOnAll = listensOnAll(zooCfg);
         String members = dynamicText(committed) + (ownLine == null ? "" : "\n" + TO_JOIN + "\n" + ownLine);
@@ -274,7 +274,7 @@ public final class ConfigurationFiles {
     }
 
     private String text(String path) throws IOException {
-        return TextFileDecoder.decode(content(path).toByteArray(), StandardCharsets.ISO_8859_1);
+        return TextFiles.decode(content(path).toByteArray(), StandardCharsets.ISO_8859_1);
     }
 
     private Bytes content(String path) throws IOException {

@@ -2,7 +2,7 @@ package io.matriarch.admin.connection;
 
 import io.matriarch.candidate.internal.client.SecretText;
 import io.matriarch.keys.internal.FileLimit;
-import io.matriarch.storage.TextFileDecoder;
+import io.matriarch.storage.TextFiles;
 import io.matriarch.wire.Bytes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -85,7 +85,7 @@ public record Credentials(String scheme, Bytes secret) {
                 return null;
             }
             // Remove the trailing newline that editors add.
-            String secret = TextFileDecoder.decode(FileLimit.VALUE.read(file), StandardCharsets.UTF_8)
+            String secret = TextFiles.decode(FileLimit.VALUE.read(file), StandardCharsets.UTF_8)
                     .replaceFirst("\\R\\z", "");
             SecretText.Doubt doubt = isPassword ? SecretText.inPassword(secret) : SecretText.inAny(secret);
             if (doubt != null) {
@@ -96,8 +96,7 @@ public record Credentials(String scheme, Bytes secret) {
             }
             return secret;
         } catch (IOException e) {
-            throw new IllegalArgumentException(
-                    "cannot read " + source + ": " + TextFileDecoder.describeReadError(e), e);
+            throw new IllegalArgumentException("cannot read " + source + ": " + TextFiles.describeReadError(e), e);
         } catch (InvalidPathException e) {
             return null; // not a valid file name either
         }

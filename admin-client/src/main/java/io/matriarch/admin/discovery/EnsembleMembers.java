@@ -4,7 +4,7 @@ import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.Network;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.keys.internal.FileLimit;
-import io.matriarch.storage.TextFileDecoder;
+import io.matriarch.storage.TextFiles;
 import io.matriarch.wire.client.ErrorCode;
 import io.matriarch.wire.client.Reply;
 import io.matriarch.wire.client.Request;
@@ -143,10 +143,10 @@ public record EnsembleMembers(Map<Long, List<Address>> quorumAddresses, Map<Long
     private static Properties load(Path file) throws CannotVerifyException {
         // Compat: ZooKeeper loads the file as a byte stream, that is, as Latin-1 with Unicode escapes.
         try {
-            String text = TextFileDecoder.decode(FileLimit.SETTINGS.read(file), StandardCharsets.ISO_8859_1);
+            String text = TextFiles.decode(FileLimit.SETTINGS.read(file), StandardCharsets.ISO_8859_1);
             return load(new StringReader(text), file.toString());
         } catch (IOException e) {
-            throw new CannotVerifyException("cannot read " + file + ": " + TextFileDecoder.describeReadError(e));
+            throw new CannotVerifyException("cannot read " + file + ": " + TextFiles.describeReadError(e));
         }
     }
 

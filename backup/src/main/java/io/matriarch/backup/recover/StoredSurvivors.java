@@ -15,7 +15,7 @@ import io.matriarch.storage.RealFileSystem;
 import io.matriarch.storage.StorageException;
 import io.matriarch.storage.StorageLane;
 import io.matriarch.storage.StorageOptions;
-import io.matriarch.storage.TextFileDecoder;
+import io.matriarch.storage.TextFiles;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.txn.Txn;
 import java.io.IOException;
@@ -159,7 +159,7 @@ public final class StoredSurvivors {
     /** Returns null if there is no valid myid, as in a copy of version-2 alone. */
     private static @Nullable ServerId readMyid(Path dataDir) {
         try (InputStream in = Files.newInputStream(dataDir.resolve("myid"))) {
-            String text = TextFileDecoder.decode(in.readNBytes(MAX_MYID_BYTES), StandardCharsets.ISO_8859_1);
+            String text = TextFiles.decode(in.readNBytes(MAX_MYID_BYTES), StandardCharsets.ISO_8859_1);
             return new ServerId(
                     Long.parseLong(text.lines().findFirst().orElse("").strip()));
         } catch (IOException | NumberFormatException e) {

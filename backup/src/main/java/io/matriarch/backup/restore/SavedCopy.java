@@ -4,7 +4,7 @@ import io.matriarch.backup.archive.Archive;
 import io.matriarch.backup.subtree.PlanPolicy;
 import io.matriarch.backup.subtree.SavedZnode;
 import io.matriarch.backup.subtree.SubtreeWriter;
-import io.matriarch.storage.TextFileDecoder;
+import io.matriarch.storage.TextFiles;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -56,7 +56,7 @@ final class SavedCopy implements PlanPolicy.Copy, Closeable {
 
     private RestoreException failure(IOException e) {
         return new RestoreException(
-                "Nothing was changed, because " + file + " cannot be written: " + TextFileDecoder.describeReadError(e)
+                "Nothing was changed, because " + file + " cannot be written: " + TextFiles.describeReadError(e)
                         + ". Choose a writable directory with free space as --save-dir.",
                 e);
     }

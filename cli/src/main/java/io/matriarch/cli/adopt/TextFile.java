@@ -1,6 +1,6 @@
 package io.matriarch.cli.adopt;
 
-import io.matriarch.storage.TextFileDecoder;
+import io.matriarch.storage.TextFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +22,7 @@ final class TextFile {
             return List.of();
         }
         try (InputStream in = Files.newInputStream(file)) {
-            return TextFileDecoder.decode(in.readNBytes(MAX_BYTES), StandardCharsets.UTF_8)
+            return TextFiles.decode(in.readNBytes(MAX_BYTES), StandardCharsets.UTF_8)
                     .lines()
                     .toList();
         } catch (IOException unreadable) {

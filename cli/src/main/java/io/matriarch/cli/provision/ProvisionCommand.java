@@ -1,7 +1,7 @@
 package io.matriarch.cli.provision;
 
 import io.matriarch.admin.member.OperationException;
-import io.matriarch.storage.TextFileDecoder;
+import io.matriarch.storage.TextFiles;
 import io.matriarch.wire.text.ShellWords;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -32,7 +32,7 @@ abstract class ProvisionCommand implements Callable<Integer> {
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), e.getMessage());
         } catch (FileSystemException e) {
-            report(spec.qualifiedName() + ": " + e.getFile() + ": " + TextFileDecoder.describeReadError(e));
+            report(spec.qualifiedName() + ": " + e.getFile() + ": " + TextFiles.describeReadError(e));
         } catch (OperationException | IOException e) {
             report(spec.qualifiedName() + ": " + e.getMessage());
         }

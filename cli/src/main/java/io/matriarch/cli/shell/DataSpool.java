@@ -2,7 +2,7 @@ package io.matriarch.cli.shell;
 
 import io.matriarch.backup.subtree.SparseTree;
 import io.matriarch.backup.subtree.SubtreeException;
-import io.matriarch.storage.TextFileDecoder;
+import io.matriarch.storage.TextFiles;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
@@ -38,7 +38,7 @@ final class DataSpool implements Closeable {
             throw new SubtreeException(
                     Code.SYSTEMERROR,
                     "Cannot write a temporary file in " + System.getProperty("java.io.tmpdir") + ": "
-                            + TextFileDecoder.describeReadError(e)
+                            + TextFiles.describeReadError(e)
                             + "; free space, or set -Djava.io.tmpdir in JVMFLAGS");
         }
     }

@@ -6,7 +6,7 @@ import io.matriarch.backup.subtree.SavedZnode;
 import io.matriarch.backup.subtree.SubtreeWriter;
 import io.matriarch.cli.shell.PipelinedRequests.Content;
 import io.matriarch.cli.shell.PipelinedRequests.Pending;
-import io.matriarch.storage.TextFileDecoder;
+import io.matriarch.storage.TextFiles;
 import io.matriarch.wire.ZnodePath;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -83,7 +83,7 @@ final class Export implements Verb {
         } catch (IOException e) {
             throw ShellException.failed(
                     "FILE",
-                    "Cannot write " + file + ": " + TextFileDecoder.describeReadError(e)
+                    "Cannot write " + file + ": " + TextFiles.describeReadError(e)
                             + "; check that its directory exists, is writable and has free space");
         }
         Map<String, Object> fields = new LinkedHashMap<>();

@@ -4,7 +4,7 @@ import io.matriarch.admin.report.Progress;
 import io.matriarch.backup.subtree.InvalidSubtreeException;
 import io.matriarch.backup.subtree.SubtreeException;
 import io.matriarch.backup.subtree.SubtreePlan;
-import io.matriarch.storage.TextFileDecoder;
+import io.matriarch.storage.TextFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,7 +80,7 @@ final class Import implements Verb {
         } catch (InvalidSubtreeException e) {
             throw ShellException.failed("INVALID_FILE", shell.screen().safe(String.valueOf(e.getMessage())));
         } catch (IOException e) {
-            throw ShellException.failed("FILE", "Cannot read " + file + ": " + TextFileDecoder.describeReadError(e));
+            throw ShellException.failed("FILE", "Cannot read " + file + ": " + TextFiles.describeReadError(e));
         } finally {
             progress.clear();
         }

@@ -3,7 +3,7 @@ package io.matriarch.cli.shell;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.quorum.Member;
 import io.matriarch.keys.internal.FileLimit;
-import io.matriarch.storage.TextFileDecoder;
+import io.matriarch.storage.TextFiles;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.ServerId;
 import java.io.IOException;
@@ -121,7 +121,7 @@ final class MemberCommands {
                     return String.valueOf(members);
                 }
                 try {
-                    return TextFileDecoder.decode(FileLimit.SETTINGS.read(source), StandardCharsets.UTF_8)
+                    return TextFiles.decode(FileLimit.SETTINGS.read(source), StandardCharsets.UTF_8)
                             .lines()
                             .map(String::strip)
                             .filter(line -> line.startsWith("server.")
@@ -130,7 +130,7 @@ final class MemberCommands {
                             .collect(Collectors.joining(","));
                 } catch (IOException e) {
                     throw ShellException.failed(
-                            "FILE", "reconfig: cannot read " + source + ": " + TextFileDecoder.describeReadError(e));
+                            "FILE", "reconfig: cannot read " + source + ": " + TextFiles.describeReadError(e));
                 }
             }
         }

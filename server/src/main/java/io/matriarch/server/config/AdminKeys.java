@@ -3,7 +3,7 @@ package io.matriarch.server.config;
 import io.matriarch.keys.internal.FileLimit;
 import io.matriarch.server.config.Key.Feature;
 import io.matriarch.server.internal.Internal;
-import io.matriarch.storage.TextFileDecoder;
+import io.matriarch.storage.TextFiles;
 import io.matriarch.wire.election.HostPort;
 import java.io.File;
 import java.io.IOException;
@@ -144,7 +144,7 @@ public final class AdminKeys {
         try {
             String password = file.isEmpty()
                     ? null
-                    : TextFileDecoder.decode(FileLimit.VALUE.read(Path.of(file)), StandardCharsets.UTF_8)
+                    : TextFiles.decode(FileLimit.VALUE.read(Path.of(file)), StandardCharsets.UTF_8)
                             .strip();
             if (password == null || !password.isEmpty()) {
                 return new AdminSettings.Console(true, settings.get(CONSOLE_WRITES), password);

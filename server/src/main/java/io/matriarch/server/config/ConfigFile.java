@@ -1,6 +1,6 @@
 package io.matriarch.server.config;
 
-import io.matriarch.storage.TextFileDecoder;
+import io.matriarch.storage.TextFiles;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
@@ -22,10 +22,10 @@ final class ConfigFile {
     private ConfigFile() {}
 
     /** Returns the settings in {@code content}, in order. A key can occur more than once. */
-    static List<Setting> read(Path file, byte[] content) throws ConfigLimits.ExceededException {
+    static List<Setting> read(Path file, byte[] content) throws ConfigLimits.ExceededException, IOException {
         // Compat: ZooKeeper reads the file as Latin-1 with Unicode escapes. Only files with a byte order mark, which it
         // cannot read, are decoded differently.
-        String text = TextFileDecoder.decode(content, StandardCharsets.ISO_8859_1);
+        String text = TextFiles.decode(content, StandardCharsets.ISO_8859_1);
         ConfigLimits.checkLines(file.toString(), text);
         return parse(file.toString(), text);
     }

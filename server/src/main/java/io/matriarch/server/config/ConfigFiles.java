@@ -1,7 +1,7 @@
 package io.matriarch.server.config;
 
 import io.matriarch.keys.internal.FileLimit;
-import io.matriarch.storage.TextFileDecoder;
+import io.matriarch.storage.TextFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -43,7 +43,7 @@ final class ConfigFiles {
             settings.problems().add(String.valueOf(e.getMessage()));
             return false;
         } catch (IOException e) {
-            settings.problems().add(file + ": cannot be read: " + TextFileDecoder.describeReadError(e));
+            settings.problems().add(file + ": cannot be read: " + TextFiles.describeReadError(e));
             return false;
         }
         for (Setting setting : read) {

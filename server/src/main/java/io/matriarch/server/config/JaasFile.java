@@ -1,7 +1,7 @@
 package io.matriarch.server.config;
 
 import io.matriarch.keys.internal.FileLimit;
-import io.matriarch.storage.TextFileDecoder;
+import io.matriarch.storage.TextFiles;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -61,7 +61,7 @@ final class JaasFile {
             return new JaasFile(
                     settings, key, parse(source.content(), properties, text -> warnOnce(settings, text)), source);
         } catch (IOException e) {
-            problem = TextFileDecoder.describeReadError(e);
+            problem = TextFiles.describeReadError(e);
         } catch (ParseException e) {
             problem = e.getMessage();
         } catch (SecurityException | IllegalArgumentException | NoSuchAlgorithmException e) {

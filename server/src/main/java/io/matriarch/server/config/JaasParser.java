@@ -1,6 +1,6 @@
 package io.matriarch.server.config;
 
-import io.matriarch.storage.TextFileDecoder;
+import io.matriarch.storage.TextFiles;
 import java.io.IOException;
 import java.io.StreamTokenizer;
 import java.io.StringReader;
@@ -60,11 +60,16 @@ final class JaasParser {
 
     /** Parses a file. The message of an exception gives the line and contains no password. */
     JaasSections parse(byte[] content) throws ParseException {
-        if (TextFileDecoder.isMarked(content)) {
+        String text;
+        try {
+            text = TextFiles.decode(content, StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new ParseException(e.getMessage(), 0);
+        }
+        if (!text.equals(new String(content, StandardCharsets.UTF_8))) {
             warnings.add(
                     "it has a byte order mark or is in UTF-16, which ZooKeeper cannot read; save it as UTF-8 without the mark");
         }
-        String text = TextFileDecoder.decode(content, StandardCharsets.UTF_8);
         tokenize(text);
         Map<String, List<AppConfigurationEntry>> sections = new HashMap<>();
         while (!isNext(StreamTokenizer.TT_EOF)) {

@@ -1,7 +1,7 @@
 package io.matriarch.server.config;
 
 import io.matriarch.keys.internal.FileLimit;
-import io.matriarch.storage.TextFileDecoder;
+import io.matriarch.storage.TextFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -32,7 +32,7 @@ public record KeyStoreFile(
 
     /** Reads a password, without the final line break. */
     static String readPassword(Path file) throws IOException {
-        String text = TextFileDecoder.decode(FileLimit.VALUE.read(file), StandardCharsets.UTF_8);
+        String text = TextFiles.decode(FileLimit.VALUE.read(file), StandardCharsets.UTF_8);
         return text.endsWith("\n") ? text.substring(0, text.length() - 1).replaceAll("\r$", "") : text;
     }
 

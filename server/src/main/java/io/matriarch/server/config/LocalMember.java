@@ -2,7 +2,7 @@ package io.matriarch.server.config;
 
 import io.matriarch.core.quorum.MemberAddress;
 import io.matriarch.keys.internal.FileLimit;
-import io.matriarch.storage.TextFileDecoder;
+import io.matriarch.storage.TextFiles;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.election.HostPort;
 import java.io.IOException;
@@ -96,7 +96,7 @@ final class LocalMember {
             return null;
         } catch (IOException e) {
             settings.problems()
-                    .add(file + ": cannot be read (" + TextFileDecoder.describeReadError(e)
+                    .add(file + ": cannot be read (" + TextFiles.describeReadError(e)
                             + "); must contain this server's id,"
                             + " one of "
                             + sids());
@@ -123,7 +123,7 @@ final class LocalMember {
     }
 
     private String firstLine(Path file) throws IOException {
-        String text = TextFileDecoder.decode(settings.read(file, FileLimit.VALUE), StandardCharsets.ISO_8859_1);
+        String text = TextFiles.decode(settings.read(file, FileLimit.VALUE), StandardCharsets.ISO_8859_1);
         return text.lines().findFirst().orElse("");
     }
 

@@ -2,7 +2,7 @@ package io.matriarch.server.config;
 
 import io.matriarch.keys.internal.FileLimit;
 import io.matriarch.server.internal.Internal;
-import io.matriarch.storage.TextFileDecoder;
+import io.matriarch.storage.TextFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -86,7 +86,7 @@ public final class ReloadableJaas<T> {
         try {
             content = FileLimit.SETTINGS.read(file);
         } catch (IOException e) {
-            errors.add(TextFileDecoder.describeReadError(e));
+            errors.add(TextFiles.describeReadError(e));
         }
         boolean isStable = Arrays.equals(content, seen);
         seen = content;

@@ -1,7 +1,7 @@
 package io.matriarch.server.config;
 
 import io.matriarch.keys.internal.FileLimit;
-import io.matriarch.storage.TextFileDecoder;
+import io.matriarch.storage.TextFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -35,7 +35,7 @@ final class UnreadJvmFlags {
             Path file = settings.file().toAbsolutePath().resolveSibling(name);
             try {
                 String text = Files.isRegularFile(file)
-                        ? TextFileDecoder.decode(FileLimit.SETTINGS.read(file), StandardCharsets.ISO_8859_1)
+                        ? TextFiles.decode(FileLimit.SETTINGS.read(file), StandardCharsets.ISO_8859_1)
                         : "";
                 text.lines()
                         .filter(line -> !line.strip().startsWith("#"))

@@ -2,7 +2,7 @@ package io.matriarch.server.tls;
 
 import io.matriarch.keys.internal.KeyStoreLoader;
 import io.matriarch.server.config.KeyStoreFile;
-import io.matriarch.storage.TextFileDecoder;
+import io.matriarch.storage.TextFiles;
 import io.matriarch.wire.Bytes;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
@@ -35,7 +35,7 @@ record StoreContent(
                     file, Bytes.wrap(KeyStoreLoader.read(file.location(), isTrustStore)), password, null);
         } catch (IOException e) {
             return new StoreContent(
-                    file, Bytes.EMPTY, "", source + " cannot be read (" + TextFileDecoder.describeReadError(e) + ")");
+                    file, Bytes.EMPTY, "", source + " cannot be read (" + TextFiles.describeReadError(e) + ")");
         }
     }
 

@@ -2,7 +2,7 @@ package io.matriarch.cli.provision.directory;
 
 import io.matriarch.keys.internal.FileLimit;
 import io.matriarch.storage.RealFileSystem;
-import io.matriarch.storage.TextFileDecoder;
+import io.matriarch.storage.TextFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -64,7 +64,7 @@ public final class PrivateFiles {
     }
 
     public static String read(Path file) throws IOException {
-        return TextFileDecoder.decode(FileLimit.SETTINGS.read(file), StandardCharsets.UTF_8);
+        return TextFiles.decode(FileLimit.SETTINGS.read(file), StandardCharsets.UTF_8);
     }
 
     /** Returns null if there is no such file. */

@@ -1,6 +1,6 @@
 package io.matriarch.server.internal.host;
 
-import io.matriarch.storage.TextFileDecoder;
+import io.matriarch.storage.TextFiles;
 import io.matriarch.wire.ServerId;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
@@ -63,7 +63,7 @@ final class OracleFile {
 
     private boolean saysYes() {
         try (InputStream content = Files.newInputStream(file)) {
-            String text = TextFileDecoder.decode(content.readNBytes(MAX_BYTES), StandardCharsets.ISO_8859_1);
+            String text = TextFiles.decode(content.readNBytes(MAX_BYTES), StandardCharsets.ISO_8859_1);
             lastTrouble = "";
             return text.startsWith("1");
         } catch (IOException e) {

@@ -1,7 +1,7 @@
 package io.matriarch.cli.contact;
 
 import io.matriarch.keys.internal.FileLimit;
-import io.matriarch.storage.TextFileDecoder;
+import io.matriarch.storage.TextFiles;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
@@ -24,7 +24,7 @@ record SettingsFile(Map<String, String> values, Map<String, Integer> lines) {
     static SettingsFile read(String origin, Path file) {
         SettingsFile settings = new SettingsFile(new TreeMap<>(), new TreeMap<>());
         try {
-            List<String> lines = TextFileDecoder.decode(FileLimit.SETTINGS.read(file), StandardCharsets.UTF_8)
+            List<String> lines = TextFiles.decode(FileLimit.SETTINGS.read(file), StandardCharsets.UTF_8)
                     .lines()
                     .toList();
             int start = 0;
@@ -38,7 +38,7 @@ record SettingsFile(Map<String, String> values, Map<String, Integer> lines) {
                 start = end;
             }
         } catch (IOException e) {
-            throw new IllegalArgumentException(origin + ": " + TextFileDecoder.describeReadError(e), e);
+            throw new IllegalArgumentException(origin + ": " + TextFiles.describeReadError(e), e);
         }
         return settings;
     }

@@ -1,7 +1,7 @@
 package io.matriarch.cli.contact;
 
 import io.matriarch.keys.internal.FileLimit;
-import io.matriarch.storage.TextFileDecoder;
+import io.matriarch.storage.TextFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -126,7 +126,7 @@ public final class Contexts {
                     .sorted()
                     .toList();
         } catch (IOException e) {
-            throw new IllegalArgumentException(directory + ": " + TextFileDecoder.describeReadError(e), e);
+            throw new IllegalArgumentException(directory + ": " + TextFiles.describeReadError(e), e);
         }
     }
 
@@ -228,10 +228,10 @@ public final class Contexts {
 
     private static String line(Path file) {
         try {
-            return TextFileDecoder.decode(FileLimit.SETTINGS.read(file), StandardCharsets.UTF_8)
+            return TextFiles.decode(FileLimit.SETTINGS.read(file), StandardCharsets.UTF_8)
                     .strip();
         } catch (IOException e) {
-            throw new IllegalArgumentException(file + ": " + TextFileDecoder.describeReadError(e), e);
+            throw new IllegalArgumentException(file + ": " + TextFiles.describeReadError(e), e);
         }
     }
 }

@@ -1,0 +1,48 @@
+package io.matriarch.storage;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
+import org.apache.commons.io.ByteOrderMark;
+import org.apache.commons.io.input.BOMInputStream;
+
+/** Decodes the text files that users write, and describes why one cannot be read. */
+public final class TextFiles {
+    private TextFiles() {}
+
+    /**
+     * Decodes {@code content} as its byte order mark says, or as {@code usual} if it has none.
+     *
+     * @throws IOException if the content is not text in that encoding
+     */
+    public static String decode(byte[] content, Charset usual) throws IOException {
+        try (BOMInputStream in = BOMInputStream.builder()
+                .setByteArray(content)
+                .setByteOrderMarks(ByteOrderMark.UTF_8, ByteOrderMark.UTF_16LE, ByteOrderMark.UTF_16BE)
+                .get()) {
+            Charset charset = in.hasBOM() ? Charset.forName(in.getBOMCharsetName()) : usual;
+            String text = charset.newDecoder()
+                    .decode(ByteBuffer.wrap(in.readAllBytes()))
+                    .toString();
+            if (text.indexOf(0) >= 0) {
+                throw new IOException("it has zero bytes, like UTF-16 without a byte order mark; save it as UTF-8");
+            }
+            return text;
+        } catch (CharacterCodingException e) {
+            throw new IOException("it has bytes that are invalid in its encoding; save it as UTF-8", e);
+        }
+    }
+
+    /** Returns a user-facing reason why a file could not be read. */
+    public static String describeReadError(IOException e) {
+        return switch (e) {
+            case NoSuchFileException _ -> "there is no such file";
+            case AccessDeniedException _ -> "permission denied";
+            default ->
+                e.getMessage() == null ? e.toString() : e.getMessage().replace("Is a directory", "it is a directory");
+        };
+    }
+}
