@@ -1,10 +1,10 @@
 package org.apache.zookeeper;
 
 import io.matriarch.admin.connection.BufferLimit;
+import io.matriarch.admin.context.Context;
+import io.matriarch.admin.context.Contexts;
+import io.matriarch.admin.context.ScriptContexts;
 import io.matriarch.cli.Start;
-import io.matriarch.cli.contact.Context;
-import io.matriarch.cli.contact.Contexts;
-import io.matriarch.cli.contact.ScriptContexts;
 import io.matriarch.cli.option.ArgumentEncoding;
 import io.matriarch.cli.shell.LineEditor;
 import io.matriarch.cli.shell.ZkCliExtensions;

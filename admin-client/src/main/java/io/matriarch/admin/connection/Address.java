@@ -2,6 +2,8 @@ package io.matriarch.admin.connection;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param selected the address of one of several servers behind {@code host}, which remains the name for TLS; null for any address
  */
 public record Address(String host, int port, @Nullable InetAddress selected) {
+    private static final int DEFAULT_CLIENT_PORT = 2181;
     private static final int MAX_PORT = 65535;
 
     public Address(String host, int port) {
@@ -80,5 +83,16 @@ public record Address(String host, int port, @Nullable InetAddress selected) {
     public String toString() {
         String own = ownHost();
         return own.indexOf(':') < 0 ? own + ":" + port : "[" + own + "]:" + port;
+    }
+
+    /** Parses the addresses of a connect string, and ignores its chroot. */
+    public static List<Address> parseAll(String text) {
+        List<Address> addresses = new ArrayList<>();
+        for (String server : text.replaceFirst(",*(/.*)?$", "").split(",", -1)) {
+            // A number alone is a port without its host.
+            boolean lacksPort = server.strip().matches("\\[.*]|(?![0-9]+$)[^:]+");
+            addresses.add(parse(lacksPort ? server + ":" + DEFAULT_CLIENT_PORT : server));
+        }
+        return List.copyOf(addresses);
     }
 }

@@ -107,4 +107,14 @@ public record Credentials(String scheme, Bytes secret) {
     public String toString() {
         return scheme + ":***";
     }
+
+    /** Resolves the source of {@code SCHEME:SOURCE} against {@code directory}, unless it is an environment variable. */
+    public static String withAbsoluteFile(String text, Path directory) {
+        int start = text.indexOf(':') + 1;
+        String source = text.substring(start);
+        Path path = directory.resolve(source).toAbsolutePath();
+        boolean isVariable =
+                System.getenv(source) != null || (source.matches("[A-Z0-9_]*") && !Files.isRegularFile(path));
+        return start == 0 || isVariable ? text : text.substring(0, start) + path;
+    }
 }

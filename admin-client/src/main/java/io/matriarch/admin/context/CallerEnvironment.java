@@ -1,5 +1,6 @@
-package io.matriarch.cli.option;
+package io.matriarch.admin.context;
 
+import java.nio.charset.Charset;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -43,8 +44,9 @@ public final class CallerEnvironment {
 
     private static Map<String, String> parse(String saved) {
         Map<String, String> variables = new HashMap<>();
-        for (String entry :
-                new String(Base64.getMimeDecoder().decode(saved), ArgumentEncoding.charset()).split("\0", -1)) {
+        for (String entry : new String(
+                        Base64.getMimeDecoder().decode(saved), Charset.forName(System.getProperty("sun.jnu.encoding")))
+                .split("\0", -1)) {
             int equals = entry.indexOf('=');
             if (equals > 0) {
                 variables.putIfAbsent(entry.substring(0, equals), entry.substring(equals + 1));

@@ -1,4 +1,4 @@
-package io.matriarch.cli.contact;
+package io.matriarch.admin.context;
 
 import io.matriarch.candidate.TlsSocket;
 import io.matriarch.candidate.internal.client.ClientKeys;
@@ -8,12 +8,12 @@ import java.util.Map;
 import org.apache.zookeeper.client.ZKClientConfig;
 
 /** Turns properties into the settings of ZooKeeper's client. Errors are IllegalArgumentExceptions that start with {@code origin}. */
-final class ClientProperties {
+public final class ClientProperties {
     private static final String NETTY = "org.apache.zookeeper.ClientCnxnSocketNetty";
 
     private ClientProperties() {}
 
-    static Map<String, String> read(String origin, Path file) {
+    public static Map<String, String> read(String origin, Path file) {
         SettingsFile settings = SettingsFile.read(origin, file);
         settings.values().forEach((key, value) -> {
             String problem = ClientKeys.problem(key, value, settings.values().keySet());
@@ -26,7 +26,7 @@ final class ClientProperties {
     }
 
     /** Returns the settings from the system properties and {@code values}, which take precedence. */
-    static ZKClientConfig of(String origin, Map<String, String> values) {
+    public static ZKClientConfig of(String origin, Map<String, String> values) {
         ZKClientConfig settings = new ZKClientConfig();
         values.forEach((key, value) -> {
             if (key.startsWith("ssl.") || key.startsWith("client.") || key.startsWith("sasl.")) {

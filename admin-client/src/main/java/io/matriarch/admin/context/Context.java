@@ -1,4 +1,4 @@
-package io.matriarch.cli.contact;
+package io.matriarch.admin.context;
 
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.ClientAccess;
@@ -34,7 +34,7 @@ public final class Context {
     private final List<Address> addresses;
     private final List<URI> adminUrls;
 
-    Context(Path file, Map<String, String> settings) {
+    public Context(Path file, Map<String, String> settings) {
         this(file, new SettingsFile(settings, Map.of()));
     }
 
@@ -82,7 +82,7 @@ public final class Context {
             } else if (text.contains("/")) {
                 PathUtils.validatePath(text.substring(text.indexOf('/')));
             }
-            return ConnectionOptions.parse(text);
+            return Address.parseAll(text);
         } catch (IllegalArgumentException e) {
             throw invalid(ContextKeys.SERVERS, String.valueOf(e.getMessage()));
         }
@@ -137,21 +137,21 @@ public final class Context {
         return select(ContextKeys::isForQuorum);
     }
 
-    ToolConfig.Observer observer() {
+    public ToolConfig.Observer observer() {
         return new ToolConfig.Observer(file, quorumSettings());
     }
 
-    boolean isSecure() {
+    public boolean isSecure() {
         return Boolean.parseBoolean(values.get(ContextKeys.SECURE));
     }
 
     /** Checks that the files and variables exist, and that the client's key and certificates are usable. */
-    void checkFiles() {
+    public void checkFiles() {
         ClientAccess unusedAccess = access();
         ToolConfig.Observer unusedObserver = observer();
     }
 
-    Map<String, String> clientSettings(Map<String, String> overrides) {
+    public Map<String, String> clientSettings(Map<String, String> overrides) {
         Map<String, String> settings = select(key -> ContextKeys.isForClient(key) && !overrides.containsKey(key));
         settings.putAll(overrides);
         return settings;
@@ -179,11 +179,11 @@ public final class Context {
         return extra == null ? "" : "; " + extra;
     }
 
-    List<Credentials> credentials() {
+    public List<Credentials> credentials() {
         try {
             return list(ContextKeys.AUTH)
                     .map(source -> Credentials.parse(
-                            ClientOption.withAbsoluteFile(source, file.resolveSibling("")), System.getenv()))
+                            Credentials.withAbsoluteFile(source, file.resolveSibling("")), System.getenv()))
                     .toList();
         } catch (IllegalArgumentException e) {
             throw invalid(ContextKeys.AUTH, String.valueOf(e.getMessage()));
@@ -191,7 +191,7 @@ public final class Context {
     }
 
     /** Returns whether there are {@code others}, and all are among the servers. Host names are not resolved. */
-    boolean lists(Collection<Address> others) {
+    public boolean lists(Collection<Address> others) {
         return !others.isEmpty()
                 && others.stream()
                         .allMatch(other -> addresses.stream()
@@ -200,7 +200,7 @@ public final class Context {
     }
 
     /** Returns whether all of {@code members} are among the servers. For a member without a client address, its host decides. */
-    boolean lists(EnsembleMembers members) {
+    public boolean lists(EnsembleMembers members) {
         return members.quorumAddresses().entrySet().stream().allMatch(member -> {
             Address client = members.clientAddresses().get(member.getKey());
             String host = member.getValue().get(0).host();
@@ -211,7 +211,7 @@ public final class Context {
     }
 
     /** Returns all settings, with absolute paths and masked secrets. */
-    Map<String, String> printable() {
+    public Map<String, String> printable() {
         Map<String, String> shown = new TreeMap<>(values);
         shown.replaceAll((key, value) -> ContextKeys.isPrintable(key) ? value : "***");
         // A password that was entered instead of its file.

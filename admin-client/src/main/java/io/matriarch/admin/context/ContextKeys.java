@@ -1,4 +1,4 @@
-package io.matriarch.cli.contact;
+package io.matriarch.admin.context;
 
 import io.matriarch.candidate.internal.client.ClientKeys;
 import io.matriarch.server.config.ToolConfig;
@@ -8,14 +8,14 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** The keys of a context file. */
-final class ContextKeys {
-    static final String SERVERS = "matriarch.servers";
-    static final String ADMIN_URLS = "matriarch.adminUrls";
-    static final String AUTH = "matriarch.auth";
-    static final String ACL = "matriarch.acl";
+public final class ContextKeys {
+    public static final String SERVERS = "matriarch.servers";
+    public static final String ADMIN_URLS = "matriarch.adminUrls";
+    public static final String AUTH = "matriarch.auth";
+    public static final String ACL = "matriarch.acl";
     static final String QUORUM_JAAS = ToolConfig.QUORUM_JAAS;
-    static final String SECURE = "zookeeper.client.secure";
-    static final String JAAS = "java.security.auth.login.config";
+    public static final String SECURE = "zookeeper.client.secure";
+    public static final String JAAS = "java.security.auth.login.config";
     static final String KRB5 = "java.security.krb5.conf";
 
     private static final String CLIENT = "zookeeper.";
@@ -56,7 +56,7 @@ final class ContextKeys {
     }
 
     /** Returns whether the value is the path of a file. */
-    static boolean isFile(String key) {
+    public static boolean isFile(String key) {
         return key.matches(".*Store\\.\\w*([lL]ocation|Path)")
                 || List.of(JAAS, KRB5, QUORUM_JAAS).contains(key);
     }

@@ -1,4 +1,4 @@
-package io.matriarch.cli.contact;
+package io.matriarch.admin.context;
 
 import io.matriarch.keys.internal.FileLimit;
 import io.matriarch.storage.TextFiles;
@@ -34,7 +34,7 @@ public final class Contexts {
     private final Path directory;
     private final Path defaultFile;
 
-    Contexts(Map<String, String> environment) {
+    public Contexts(Map<String, String> environment) {
         this.environment = environment;
         String base = environment.getOrDefault("XDG_CONFIG_HOME", "");
         String home = environment.getOrDefault("HOME", System.getProperty("user.home"));
@@ -54,28 +54,24 @@ public final class Contexts {
         return new Contexts(environment).names();
     }
 
-    @Nullable
-    Context selected(@Nullable String flag) {
+    public @Nullable Context selected(@Nullable String flag) {
         String requested = requested(flag);
         return requested == null ? readDefault() : requested.equals(NONE) ? null : read(requested);
     }
 
     /** Returns {@code flag}, else the value of the environment variable; null if neither is set. */
-    @Nullable
-    String requested(@Nullable String flag) {
+    public @Nullable String requested(@Nullable String flag) {
         String variable = environment.getOrDefault(VARIABLE, "");
         return flag != null ? flag : variable.isEmpty() ? null : variable;
     }
 
     /** Returns the name or path of the default context; null if there is none. */
-    @Nullable
-    String defaultName() {
+    public @Nullable String defaultName() {
         String name = Files.exists(defaultFile) ? line(defaultFile) : "";
         return name.isEmpty() ? null : name;
     }
 
-    @Nullable
-    Context readDefault() {
+    public @Nullable Context readDefault() {
         try {
             String name = defaultName();
             return name == null ? null : read(name);
@@ -86,7 +82,7 @@ public final class Contexts {
     }
 
     /** Reads a context. A name takes precedence over a file in the working directory. */
-    Context read(String nameOrPath) {
+    public Context read(String nameOrPath) {
         if (has(nameOrPath)) {
             Path reference = directory.resolve(nameOrPath + REFERENCE);
             return Context.read(Files.exists(reference) ? Path.of(line(reference)) : fileOf(nameOrPath));
@@ -105,7 +101,7 @@ public final class Contexts {
     }
 
     /** Returns a form of {@code nameOrPath} that selects the same context in any working directory. */
-    String portable(String nameOrPath) {
+    public String portable(String nameOrPath) {
         return nameOrPath.equals(NONE) || has(nameOrPath)
                 ? nameOrPath
                 : Path.of(nameOrPath).toAbsolutePath().toString();
@@ -115,7 +111,7 @@ public final class Contexts {
         return name.matches(NAME) && (Files.exists(fileOf(name)) || Files.exists(directory.resolve(name + REFERENCE)));
     }
 
-    List<String> names() {
+    public List<String> names() {
         if (!Files.isDirectory(directory)) {
             return List.of();
         }
@@ -131,11 +127,11 @@ public final class Contexts {
     }
 
     /** Returns the file that holds a context that is not a reference. */
-    Path fileOf(String name) {
+    public Path fileOf(String name) {
         return directory.resolve(name + OWN);
     }
 
-    void addReference(String name, Path file, boolean replaces) throws IOException {
+    public void addReference(String name, Path file, boolean replaces) throws IOException {
         if (has(name) && Files.exists(fileOf(name)) && Files.isSameFile(file, fileOf(name))) {
             return;
         }
@@ -143,13 +139,13 @@ public final class Contexts {
         Files.deleteIfExists(fileOf(name));
     }
 
-    void addSettings(String name, String text, boolean replaces) throws IOException {
+    public void addSettings(String name, String text, boolean replaces) throws IOException {
         add(name, OWN, text, replaces);
         Files.deleteIfExists(directory.resolve(name + REFERENCE));
     }
 
     /** Returns the location of a key store of two files. It needs the names X.key and X.crt, so other files get symbolic links. */
-    Path keyStore(String name, Path key, Path certificate) throws IOException {
+    public Path keyStore(String name, Path key, Path certificate) throws IOException {
         if (certificate.toString().equals(key.toString().replaceFirst("\\.key$", ".crt"))) {
             return key;
         }
@@ -182,7 +178,7 @@ public final class Contexts {
         write(file, text);
     }
 
-    void setDefault(String nameOrPath) throws IOException {
+    public void setDefault(String nameOrPath) throws IOException {
         if (nameOrPath.equals(NONE)) {
             Files.deleteIfExists(defaultFile);
         } else {
@@ -191,7 +187,7 @@ public final class Contexts {
     }
 
     /** Forgets a name. The file that it refers to stays. */
-    void remove(String name) throws IOException {
+    public void remove(String name) throws IOException {
         if (!has(name)) {
             throw unknown(name);
         } else if (name.equals(defaultName())) {

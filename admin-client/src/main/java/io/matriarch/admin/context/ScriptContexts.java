@@ -1,5 +1,6 @@
-package io.matriarch.cli.contact;
+package io.matriarch.admin.context;
 
+import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.ClientAccess;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +44,7 @@ public final class ScriptContexts {
         }
         try {
             return candidates().stream()
-                    .filter(context -> context.lists(ConnectionOptions.parse(servers)))
+                    .filter(context -> context.lists(Address.parseAll(servers)))
                     .findFirst()
                     .orElse(null);
         } catch (IllegalArgumentException e) {

@@ -1,4 +1,4 @@
-package io.matriarch.cli.contact;
+package io.matriarch.admin.context;
 
 import io.matriarch.keys.internal.FileLimit;
 import io.matriarch.storage.TextFiles;

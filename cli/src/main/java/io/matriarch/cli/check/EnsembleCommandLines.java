@@ -1,10 +1,10 @@
 package io.matriarch.cli.check;
 
 import io.matriarch.admin.connection.Address;
+import io.matriarch.admin.context.Context;
+import io.matriarch.admin.context.ScriptContexts;
 import io.matriarch.admin.report.SuggestedCommands;
 import io.matriarch.cli.contact.ConnectionOptions;
-import io.matriarch.cli.contact.Context;
-import io.matriarch.cli.contact.ScriptContexts;
 import io.matriarch.server.config.ClientTlsSettings;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.ServerConfig;

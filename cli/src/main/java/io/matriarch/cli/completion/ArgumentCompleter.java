@@ -1,7 +1,7 @@
 package io.matriarch.cli.completion;
 
+import io.matriarch.admin.context.Contexts;
 import io.matriarch.cli.contact.ConnectionOptions;
-import io.matriarch.cli.contact.Contexts;
 import io.matriarch.cli.shell.ShellSyntax;
 import java.net.InetAddress;
 import java.nio.file.Path;

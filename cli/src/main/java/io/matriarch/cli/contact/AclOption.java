@@ -1,5 +1,6 @@
 package io.matriarch.cli.contact;
 
+import io.matriarch.admin.context.Context;
 import io.matriarch.wire.Permission;
 import java.util.ArrayList;
 import java.util.List;

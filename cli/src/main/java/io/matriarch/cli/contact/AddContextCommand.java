@@ -1,5 +1,9 @@
 package io.matriarch.cli.contact;
 
+import io.matriarch.admin.connection.Credentials;
+import io.matriarch.admin.context.Context;
+import io.matriarch.admin.context.ContextKeys;
+import io.matriarch.admin.context.Contexts;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -117,7 +121,7 @@ final class AddContextCommand extends ContextCommand.Subcommand {
                 settings,
                 ContextKeys.AUTH,
                 auth.stream()
-                        .map(source -> ClientOption.withAbsoluteFile(source, Path.of("")))
+                        .map(source -> Credentials.withAbsoluteFile(source, Path.of("")))
                         .collect(Collectors.joining(",")));
         put(settings, ContextKeys.SECURE, ca != null || certificate != null ? "true" : null);
         put(settings, "zookeeper.ssl.trustStore.location", ca);

@@ -1,7 +1,11 @@
 package io.matriarch.cli.contact;
 
+import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.admin.connection.Credentials;
+import io.matriarch.admin.context.ClientProperties;
+import io.matriarch.admin.context.Context;
+import io.matriarch.admin.context.Contexts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -72,7 +76,7 @@ public final class ClientOption {
         Context context = context();
         return context == null
                 || contexts.requested(contextFlag) != null
-                || context.lists(ConnectionOptions.parse(connectString));
+                || context.lists(Address.parseAll(connectString));
     }
 
     /** Makes the next use decide again whether the default context applies. */
@@ -153,8 +157,9 @@ public final class ClientOption {
             arguments.addAll(List.of("--context", name));
         }
         for (String source : sources) {
-            String shown =
-                    isLiteral(source) ? source.replaceFirst("(?s):.*", ":FILE") : withAbsoluteFile(source, Path.of(""));
+            String shown = isLiteral(source)
+                    ? source.replaceFirst("(?s):.*", ":FILE")
+                    : Credentials.withAbsoluteFile(source, Path.of(""));
             arguments.addAll(List.of("--auth", shown));
         }
         if (file != null) {
@@ -177,15 +182,5 @@ public final class ClientOption {
     private static boolean isLiteral(String source) {
         String rest = source.substring(source.indexOf(':') + 1);
         return rest.contains(":") && !Files.exists(Path.of(rest));
-    }
-
-    /** Resolves the source of {@code SCHEME:SOURCE} against {@code directory}, unless it is an environment variable. */
-    static String withAbsoluteFile(String text, Path directory) {
-        int start = text.indexOf(':') + 1;
-        String source = text.substring(start);
-        Path path = directory.resolve(source).toAbsolutePath();
-        boolean isVariable =
-                System.getenv(source) != null || (source.matches("[A-Z0-9_]*") && !Files.isRegularFile(path));
-        return start == 0 || isVariable ? text : text.substring(0, start) + path;
     }
 }

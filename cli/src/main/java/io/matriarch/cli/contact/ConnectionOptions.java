@@ -1,6 +1,8 @@
 package io.matriarch.cli.contact;
 
 import io.matriarch.admin.connection.Address;
+import io.matriarch.admin.context.Context;
+import io.matriarch.admin.context.Contexts;
 import io.matriarch.admin.discovery.CannotVerifyException;
 import io.matriarch.admin.discovery.EnsembleMembers;
 import io.matriarch.admin.report.SuggestedCommands;
@@ -23,8 +25,6 @@ import picocli.CommandLine.Spec;
 public final class ConnectionOptions {
     /** The server of a command that has a default. */
     public static final String LOCAL = "127.0.0.1:2181";
-
-    private static final int DEFAULT_PORT = 2181;
 
     /** Not an annotated field, because each command adds its own text to the description. */
     private OptionSpec servers;
@@ -126,7 +126,7 @@ public final class ConnectionOptions {
         if (text == null) {
             return ofFiles;
         }
-        return context -> context.lists(parse(text));
+        return context -> context.lists(Address.parseAll(text));
     }
 
     /** Returns the builder of printed commands. They have no chroot, so their paths are absolute. */
@@ -142,7 +142,9 @@ public final class ConnectionOptions {
     public List<URI> adminUrls() {
         Context context = context();
         String own = ownConnectString();
-        return context != null && (own == null || context.lists(parse(own))) ? context.adminUrls() : List.of();
+        return context != null && (own == null || context.lists(Address.parseAll(own)))
+                ? context.adminUrls()
+                : List.of();
     }
 
     /** Like {@link ClientOption#context()}, but throws ParameterException. */
@@ -216,27 +218,16 @@ public final class ConnectionOptions {
         String text = ownConnectString();
         if (text == null) {
             String others = connectString();
-            return others == null ? List.of() : parse(others);
+            return others == null ? List.of() : Address.parseAll(others);
         } else if (text.contains("/")) {
             throw invalid("'" + text + "' has a path, but this command works on whole servers:"
                     + " expected host:port[,host:port...] without a chroot");
         }
         try {
-            return parse(text);
+            return Address.parseAll(text);
         } catch (IllegalArgumentException e) {
             throw invalid(String.valueOf(e.getMessage()));
         }
-    }
-
-    /** Parses the addresses of a connect string, and ignores its chroot. */
-    static List<Address> parse(String text) {
-        List<Address> addresses = new ArrayList<>();
-        for (String server : text.replaceFirst(",*(/.*)?$", "").split(",", -1)) {
-            // A number alone is a port without its host.
-            boolean lacksPort = server.strip().matches("\\[.*]|(?![0-9]+$)[^:]+");
-            addresses.add(Address.parse(lacksPort ? server + ":" + DEFAULT_PORT : server));
-        }
-        return List.copyOf(addresses);
     }
 
     private ParameterException invalid(String problem) {

@@ -1,5 +1,7 @@
 package io.matriarch.cli.contact;
 
+import io.matriarch.admin.context.Context;
+import io.matriarch.admin.context.Contexts;
 import io.matriarch.cli.terminal.Table;
 import java.io.IOException;
 import java.io.PrintWriter;

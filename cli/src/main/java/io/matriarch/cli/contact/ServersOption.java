@@ -3,6 +3,7 @@ package io.matriarch.cli.contact;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.admin.connection.Network;
+import io.matriarch.admin.context.Context;
 import io.matriarch.admin.report.SuggestedCommands;
 import io.matriarch.cli.option.TimeSpan;
 import io.matriarch.server.config.ToolConfig;

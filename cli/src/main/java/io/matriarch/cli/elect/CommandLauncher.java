@@ -1,7 +1,7 @@
 package io.matriarch.cli.elect;
 
+import io.matriarch.admin.context.CallerEnvironment;
 import io.matriarch.cli.option.ArgumentEncoding;
-import io.matriarch.cli.option.CallerEnvironment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.matriarch.cli.elect;
 
+import io.matriarch.admin.context.CallerEnvironment;
 import io.matriarch.candidate.Witness;
-import io.matriarch.cli.option.CallerEnvironment;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.matriarch.cli.elect;
 
-import io.matriarch.cli.option.CallerEnvironment;
+import io.matriarch.admin.context.CallerEnvironment;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;

@@ -2,6 +2,7 @@ package io.matriarch.cli.ensemble;
 
 import io.matriarch.admin.connection.Network;
 import io.matriarch.admin.connection.TimeLimit;
+import io.matriarch.admin.context.CallerEnvironment;
 import io.matriarch.admin.discovery.CannotVerifyException;
 import io.matriarch.admin.discovery.EnsembleDiscovery;
 import io.matriarch.admin.discovery.EnsembleReport;
@@ -9,7 +10,6 @@ import io.matriarch.admin.discovery.LeaderTransfer;
 import io.matriarch.admin.discovery.ServerReport;
 import io.matriarch.admin.restart.RestartPlan;
 import io.matriarch.admin.restart.RollingRestart;
-import io.matriarch.cli.option.CallerEnvironment;
 import io.matriarch.cli.option.TimeSpan;
 import io.matriarch.cli.terminal.Wrapping;
 import java.io.IOException;

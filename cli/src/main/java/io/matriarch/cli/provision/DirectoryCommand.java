@@ -1,10 +1,10 @@
 package io.matriarch.cli.provision;
 
 import io.matriarch.admin.connection.TimeLimit;
+import io.matriarch.admin.context.Context;
+import io.matriarch.admin.context.Contexts;
 import io.matriarch.admin.member.OperationException;
 import io.matriarch.admin.member.StepRunner;
-import io.matriarch.cli.contact.Context;
-import io.matriarch.cli.contact.Contexts;
 import io.matriarch.cli.option.TimeSpan;
 import io.matriarch.cli.provision.directory.App;
 import io.matriarch.cli.provision.directory.EnsembleDirectory;

@@ -1,10 +1,10 @@
 package io.matriarch.cli.provision;
 
 import io.matriarch.admin.connection.ClientAccess;
+import io.matriarch.admin.context.Context;
 import io.matriarch.admin.discovery.ServerReport;
 import io.matriarch.admin.member.OperationException;
 import io.matriarch.admin.member.StepRunner;
-import io.matriarch.cli.contact.Context;
 import io.matriarch.core.isolation.IsolationPolicy;
 import java.util.ArrayList;
 import java.util.List;

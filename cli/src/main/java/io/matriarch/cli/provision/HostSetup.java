@@ -1,7 +1,7 @@
 package io.matriarch.cli.provision;
 
+import io.matriarch.admin.context.CallerEnvironment;
 import io.matriarch.admin.member.StepRunner;
-import io.matriarch.cli.option.CallerEnvironment;
 import io.matriarch.cli.provision.directory.EnsembleDirectory;
 import io.matriarch.cli.provision.directory.HostNames;
 import io.matriarch.cli.provision.directory.Inventory;

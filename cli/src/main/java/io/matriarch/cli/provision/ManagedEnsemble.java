@@ -2,12 +2,12 @@ package io.matriarch.cli.provision;
 
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.Network;
+import io.matriarch.admin.context.Context;
 import io.matriarch.admin.discovery.EnsembleReport;
 import io.matriarch.admin.discovery.ServerReport;
 import io.matriarch.admin.member.MemberChange;
 import io.matriarch.admin.member.OperationException;
 import io.matriarch.admin.member.StepRunner;
-import io.matriarch.cli.contact.Context;
 import io.matriarch.cli.provision.directory.Blueprint;
 import io.matriarch.cli.provision.directory.Certificates;
 import io.matriarch.cli.provision.directory.EnsembleDirectory;

@@ -1,12 +1,12 @@
 package io.matriarch.cli.provision;
 
 import io.matriarch.admin.connection.Network;
+import io.matriarch.admin.context.Context;
 import io.matriarch.admin.member.MemberChange;
 import io.matriarch.admin.member.MemberPlan;
 import io.matriarch.admin.member.OperationException;
 import io.matriarch.admin.member.StepRunner;
 import io.matriarch.cli.contact.ConnectionOptions;
-import io.matriarch.cli.contact.Context;
 import io.matriarch.cli.provision.directory.CompanyCertificates;
 import io.matriarch.cli.provision.directory.EnsembleDirectory;
 import io.matriarch.cli.provision.directory.HostNames;

@@ -1,6 +1,6 @@
 package io.matriarch.cli.provision;
 
-import io.matriarch.cli.option.CallerEnvironment;
+import io.matriarch.admin.context.CallerEnvironment;
 import io.matriarch.cli.provision.directory.Inventory;
 import io.matriarch.cli.provision.directory.PrivateFiles;
 import io.matriarch.wire.text.ShellWords;

@@ -2,8 +2,8 @@ package io.matriarch.cli.shell;
 
 import io.matriarch.admin.batch.BatchClient;
 import io.matriarch.admin.connection.BufferLimit;
+import io.matriarch.admin.context.Context;
 import io.matriarch.cli.contact.ConnectionOptions;
-import io.matriarch.cli.contact.Context;
 import io.matriarch.cli.option.ParserSettings;
 import io.matriarch.cli.shell.Verbs.Entry;
 import java.util.ArrayList;

@@ -3,6 +3,8 @@ package io.matriarch.cli.contact;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.matriarch.admin.context.Context;
+import io.matriarch.admin.context.Contexts;
 import io.matriarch.harness.tls.TestIdentity;
 import io.matriarch.server.config.QuorumSasl;
 import java.io.IOException;

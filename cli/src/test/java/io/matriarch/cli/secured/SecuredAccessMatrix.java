@@ -9,10 +9,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.Network;
+import io.matriarch.admin.context.Context;
 import io.matriarch.admin.discovery.LeaderTransfer;
 import io.matriarch.candidate.LastWill;
 import io.matriarch.candidate.internal.will.SessionCloser;
-import io.matriarch.cli.contact.Context;
 import io.matriarch.harness.process.ProcessResult;
 import io.matriarch.wire.client.OpCode;
 import java.io.Console;

@@ -5,8 +5,8 @@ import static io.matriarch.cli.secured.SecuredEnsemble.ZNODE;
 import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.admin.context.Context;
 import io.matriarch.candidate.ElectionSession;
-import io.matriarch.cli.contact.Context;
 import io.matriarch.harness.process.ChildProcess;
 import io.matriarch.harness.process.ProcessCommand;
 import io.matriarch.harness.process.ProcessResult;
