@@ -45,6 +45,8 @@
     <module>admin-client</module>
     <module>backup</module>
     <module>console</module>
+    <module>provision</module>
+    <module>supervisor</module>
     <module>cli</module>
     <module>tooling/compat</module>
     <module>tooling/bench</module>
@@ -154,6 +156,7 @@
   <dependencyManagement>
     <dependencies>
       <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-wire</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-keys</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-core</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-storage</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-sim</artifactId><version>${project.version}</version></dependency>
@@ -171,6 +174,8 @@
       <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-backup</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-backup</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-console</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-provision</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-supervisor</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-cli</artifactId><version>${project.version}</version></dependency>
 
       <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>1.0.1</version></dependency>

@@ -23,6 +23,8 @@
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-admin-client</artifactId></dependency>
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-backup</artifactId></dependency>
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-console</artifactId></dependency>
+    <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-provision</artifactId></dependency>
+    <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-supervisor</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>

@@ -1,0 +1,33 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.matriarch</groupId>
+    <artifactId>matriarch</artifactId>
+    <version>0.4.0-SNAPSHOT</version>
+  </parent>
+  <artifactId>matriarch-supervisor</artifactId>
+  <name>Matriarch :: supervisor</name>
+  <description>Leader election for programs in other languages: elect, the sidecar and the witness</description>
+
+  <dependencies>
+    <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-admin-client</artifactId></dependency>
+    <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-candidate</artifactId></dependency>
+    <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-server-classes</artifactId></dependency>
+    <dependency>
+      <groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId><version>${micrometer.version}</version>
+      <!-- Only percentiles and pause detection need these. -->
+      <exclusions>
+        <exclusion><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></exclusion>
+        <exclusion><groupId>org.latencyutils</groupId><artifactId>LatencyUtils</artifactId></exclusion>
+      </exclusions>
+    </dependency>
+    <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+    <dependency><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId></dependency>
+    <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
+    <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-testkit-classes</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-harness</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-logging</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-junit</artifactId><scope>test</scope></dependency>
+  </dependencies>
+</project>
