@@ -7,8 +7,10 @@
     <version>0.4.0-SNAPSHOT</version>
   </parent>
   <artifactId>matriarch-keys</artifactId>
-  <!-- Sources only. The server compiles them, and the candidate library compiles a copy in its own package. -->
-  <packaging>pom</packaging>
   <name>Matriarch :: keys</name>
   <description>The reader for keys and certificates</description>
+
+  <dependencies>
+    <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
+  </dependencies>
 </project>

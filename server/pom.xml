@@ -18,6 +18,7 @@
 
   <dependencies>
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-wire</artifactId></dependency>
+    <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-keys</artifactId></dependency>
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-core</artifactId></dependency>
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-storage</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport</artifactId></dependency>
@@ -25,6 +26,7 @@
     <dependency><groupId>io.netty</groupId><artifactId>netty-handler</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-codec-http</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+    <dependency><groupId>org.apache.commons</groupId><artifactId>commons-text</artifactId><version>1.15.0</version></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
 
@@ -106,17 +108,7 @@
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>build-helper-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>key-reader</id>
-            <goals><goal>add-source</goal></goals>
-            <configuration><sources><source>../keys/src/main/java</source></sources></configuration>
-          </execution>
-        </executions>
-      </plugin>
+      <plugin><groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId></plugin>
       <plugin>
         <!--
           Many tests wait for timeouts, so several JVMs run in parallel. Each runs one class at a time, because tests change system

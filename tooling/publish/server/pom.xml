@@ -51,10 +51,6 @@
           <artifactSet>
             <includes><include>io.matriarch:matriarch-server-classes</include><include>io.netty:*</include></includes>
           </artifactSet>
-          <!-- The candidate library of 0.2.0 contains classes with the same names. -->
-          <relocations combine.children="append">
-            <relocation><pattern>io.matriarch.keys</pattern><shadedPattern>io.matriarch.shaded.io.matriarch.keys</shadedPattern></relocation>
-          </relocations>
           <transformers>
             <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
           </transformers>
