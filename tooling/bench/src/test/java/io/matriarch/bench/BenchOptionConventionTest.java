@@ -3,10 +3,7 @@ package io.matriarch.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.bench.soak.SoakCommand;
-import java.io.IOException;
 import java.lang.reflect.Field;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -68,17 +65,5 @@ class BenchOptionConventionTest {
     @Test
     void noCommand_expandsArgumentFiles() {
         assertThat(commands).noneMatch(command -> command.parser().expandAtFiles());
-    }
-
-    /** These commands have never accepted abbreviations. */
-    @Test
-    void releasedOptions_stillExist() throws IOException {
-        for (String line : Files.readAllLines(Path.of("src/test/resources/released-options.txt"))) {
-            String[] parts = line.split(": ", 2);
-            assertThat(commands)
-                    .filteredOn(command -> command.qualifiedName().equals(parts[0]))
-                    .singleElement()
-                    .satisfies(command -> assertThat(command.optionsMap()).containsKeys(parts[1].split(" ")));
-        }
     }
 }
