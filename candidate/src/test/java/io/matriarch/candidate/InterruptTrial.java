@@ -3,7 +3,7 @@ package io.matriarch.candidate;
 import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.harness.proxy.TcpProxy;
+import io.matriarch.harness.proxy.ClientProxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -19,7 +19,7 @@ record InterruptTrial(ElectionSession victim, ElectionSession rival, String root
         AtomicReference<InterruptPoint> current = new AtomicReference<>();
         AtomicInteger connections = new AtomicInteger();
         try (ApacheServer server = ApacheServer.start(directory, 40_000);
-                TcpProxy proxy = new TcpProxy(server.port(), () -> {
+                ClientProxy proxy = ClientProxy.raw(server.port(), () -> {
                     connections.incrementAndGet();
                     return new InterruptPoint.Frames(current);
                 });

@@ -4,7 +4,6 @@ import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.harness.proxy.ClientProxy;
-import io.matriarch.harness.proxy.TcpProxy;
 import io.matriarch.junit.VerifyTier;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -33,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ServerLossTest {
     private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(20);
 
-    private final List<TcpProxy> proxies = new ArrayList<>();
+    private final List<ClientProxy> proxies = new ArrayList<>();
     private final List<CandidacyEvent> events = new CopyOnWriteArrayList<>();
     private ApacheServer server;
 
@@ -44,16 +43,16 @@ class ServerLossTest {
 
     @AfterEach
     void stop() {
-        proxies.forEach(TcpProxy::close);
+        proxies.forEach(ClientProxy::close);
         server.close();
     }
 
     private ElectionSession.Builder through(int servers) {
         for (int i = 0; i < servers; i++) {
-            proxies.add(new TcpProxy(server.port()));
+            proxies.add(ClientProxy.raw(server.port()));
         }
         return ElectionSession.builder(
-                        proxies.stream().map(TcpProxy::connectString).collect(Collectors.joining(",")))
+                        proxies.stream().map(ClientProxy::connectString).collect(Collectors.joining(",")))
                 .sessionTimeout(SESSION_TIMEOUT);
     }
 
@@ -83,7 +82,7 @@ class ServerLossTest {
     void silentServer_isLeftAndNamed() throws Exception {
         try (ElectionSession session = through(3).start()) {
             Leadership leadership = lead(session);
-            TcpProxy used = proxies.stream()
+            ClientProxy used = proxies.stream()
                     .filter(proxy -> proxy.lastSentNanos() != 0)
                     .findFirst()
                     .orElseThrow();
@@ -102,7 +101,7 @@ class ServerLossTest {
         try (ElectionSession session = through(7).hosts(() -> new InOrder(7)).start()) {
             Leadership leadership = lead(session);
 
-            proxies.subList(0, 3).forEach(TcpProxy::dropTraffic);
+            proxies.subList(0, 3).forEach(ClientProxy::dropTraffic);
 
             assertRenewed(leadership);
         }
@@ -165,8 +164,8 @@ class ServerLossTest {
 
     @Test
     void manySessionsOnASilentServer_shareOneProbe_andAllMove() throws Exception {
-        proxies.add(new TcpProxy(server.port()));
-        proxies.add(new TcpProxy(server.port()));
+        proxies.add(ClientProxy.raw(server.port()));
+        proxies.add(ClientProxy.raw(server.port()));
         List<ElectionSession> sessions = new ArrayList<>();
         try (ClientProxy counted = new ClientProxy(proxies.get(1).port())) {
             List<Integer> ports = List.of(
@@ -207,7 +206,7 @@ class ServerLossTest {
         private int attempts;
 
         InOrder(int size) {
-            this(size, proxies.stream().map(TcpProxy::port).toList());
+            this(size, proxies.stream().map(ClientProxy::port).toList());
         }
 
         InOrder(int size, List<Integer> ports) {

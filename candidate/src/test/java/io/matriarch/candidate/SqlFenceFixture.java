@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.zaxxer.hikari.HikariDataSource;
 import io.matriarch.harness.database.DatabaseKind;
 import io.matriarch.harness.database.DatabaseServer;
-import io.matriarch.harness.proxy.TcpProxy;
+import io.matriarch.harness.proxy.ClientProxy;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -466,7 +466,7 @@ abstract class SqlFenceFixture extends TwoSessions {
 
     @Test
     void leaderThatIsCutOffFromTheDatabase_isReleasedFromItsRead_andReplaced() throws Exception {
-        try (TcpProxy path = new TcpProxy(database.port())) {
+        try (ClientProxy path = ClientProxy.raw(database.port())) {
             // MariaDB's driver cannot abort a read while its server is unreachable.
             String timeout = kind == DatabaseKind.MARIADB ? "&connectTimeout=5000&socketTimeout=10000" : "";
             SqlFence cutOff = new SqlFence(pool(database.url(name, DatabaseServer.USER, path.port()) + timeout));

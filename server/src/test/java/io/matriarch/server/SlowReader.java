@@ -1,7 +1,7 @@
 package io.matriarch.server;
 
+import io.matriarch.harness.proxy.ClientProxy;
 import io.matriarch.harness.proxy.StreamInterceptor;
-import io.matriarch.harness.proxy.TcpProxy;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -17,12 +17,12 @@ final class SlowReader implements AutoCloseable {
 
     private final int sliceBytes;
     private final AtomicLong allowanceBytes;
-    private final TcpProxy proxy;
+    private final ClientProxy proxy;
 
     SlowReader(int target, int bytesPerSecond, long firstBytes) {
         sliceBytes = bytesPerSecond / 1000 * SLICE_MILLIS;
         allowanceBytes = new AtomicLong(firstBytes);
-        proxy = new TcpProxy(target, Throttle::new);
+        proxy = ClientProxy.raw(target, Throttle::new);
     }
 
     /** Removes the limit on the total. The rate limit remains. */

@@ -8,7 +8,7 @@ import io.matriarch.candidate.Candidacy;
 import io.matriarch.candidate.Leadership;
 import io.matriarch.harness.database.DatabaseKind;
 import io.matriarch.harness.database.DatabaseServer;
-import io.matriarch.harness.proxy.TcpProxy;
+import io.matriarch.harness.proxy.ClientProxy;
 import io.matriarch.junit.VerifyTier;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -92,7 +92,7 @@ class BusyPoolTest extends ApplicationFixture {
     void busyPool_endsALeadershipOnlyIfTheDatabaseIsUnreachable(DatabaseKind kind) throws Exception {
         assumeTrue(kind.isInstalled(), kind::requirement);
         DatabaseServer database = closeLater(new DatabaseServer(kind));
-        TcpProxy link = new TcpProxy(database.port());
+        ClientProxy link = ClientProxy.raw(database.port());
         String name = database.createDatabase();
         String url = database.url(name, DatabaseServer.USER, link.port());
         CountingPool pool = exhaustedPool(url);

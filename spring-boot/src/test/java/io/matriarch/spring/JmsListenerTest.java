@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.candidate.Candidacy;
-import io.matriarch.harness.proxy.TcpProxy;
+import io.matriarch.harness.proxy.ClientProxy;
 import io.matriarch.junit.VerifyTier;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSException;
@@ -262,8 +262,8 @@ class JmsListenerTest extends BrokerFixture {
     @Test
     void subscriptionOfEachInstance_isNotConsumedIfTheServersWereUnreachableAtStartup() throws Exception {
         start("first", queue + "-first").close();
-        TcpProxy link = closeLater(
-                new TcpProxy(Integer.parseInt(ensemble.connectString().split(":", -1)[1])));
+        ClientProxy link = closeLater(
+                ClientProxy.raw(Integer.parseInt(ensemble.connectString().split(":", -1)[1])));
         link.dropTraffic();
         ConfigurableApplicationContext second = run(configured("second", queue + "-second")
                 .properties("matriarch.candidate.servers=" + link.connectString()));

@@ -14,7 +14,7 @@ import io.matriarch.candidate.Leadership;
 import io.matriarch.candidate.SqlFence;
 import io.matriarch.harness.database.DatabaseKind;
 import io.matriarch.harness.database.DatabaseServer;
-import io.matriarch.harness.proxy.TcpProxy;
+import io.matriarch.harness.proxy.ClientProxy;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -318,7 +318,7 @@ abstract class TransactionFixture extends ApplicationFixture {
 
     @Test
     void leaderThatIsCutOffFromTheDatabase_stepsDown_andReturns() throws Exception {
-        try (TcpProxy link = new TcpProxy(database.port())) {
+        try (ClientProxy link = ClientProxy.raw(database.port())) {
             String viaLink = url.replace(":" + database.port() + "/", ":" + link.port() + "/");
             ConfigurableApplicationContext cutOff = runLeader(fenced().properties(
                             "url=" + viaLink,

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.Network;
 import io.matriarch.admin.discovery.EnsembleMembers;
+import io.matriarch.harness.proxy.ClientProxy;
 import io.matriarch.harness.proxy.StreamInterceptor;
-import io.matriarch.harness.proxy.TcpProxy;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.testkit.TestEnsemble;
 import io.matriarch.testkit.TestServer;
@@ -71,7 +71,7 @@ class VerifyFollowEnsembleTest {
     @CsvSource({"true, znodesDiffer, 1", "false, undecided, 2"})
     void differentData_decidesTheVerdictAlthoughItEnds(boolean isReadable, String outcome, int exit) throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.start(3);
-                TcpProxy proxy = changing(ensemble.leader());
+                ClientProxy proxy = changing(ensemble.leader());
                 BackgroundVerify run = through(proxy, ensemble)) {
             run.awaitLine("joined", 1);
             List<ACL> acl = isReadable
@@ -108,7 +108,7 @@ class VerifyFollowEnsembleTest {
         }
     }
 
-    private BackgroundVerify through(TcpProxy proxy, TestEnsemble ensemble) throws IOException {
+    private BackgroundVerify through(ClientProxy proxy, TestEnsemble ensemble) throws IOException {
         Path config = Files.writeString(
                 directory.resolve("zoo.cfg"),
                 "server.%d=127.0.0.1:%d:1\n".formatted(ensemble.leader().sid(), proxy.port()));
@@ -116,14 +116,14 @@ class VerifyFollowEnsembleTest {
     }
 
     /** Returns a proxy to the leader's quorum port that changes the last byte of the first {@link #MARK}. */
-    private static TcpProxy changing(TestServer leader) throws Exception {
+    private static ClientProxy changing(TestServer leader) throws Exception {
         EnsembleMembers members =
                 EnsembleMembers.query(List.of(Address.parse(leader.connectString())), new Network(null, 30_000));
         int port = Objects.requireNonNull(members.quorumAddresses().get(leader.sid()))
                 .get(0)
                 .port();
         AtomicBoolean isPlanted = new AtomicBoolean();
-        return new TcpProxy(port, () -> new StreamInterceptor() {
+        return ClientProxy.raw(port, () -> new StreamInterceptor() {
             @Override
             public void copyToClient(InputStream server, OutputStream client) throws IOException {
                 int matched = 0;

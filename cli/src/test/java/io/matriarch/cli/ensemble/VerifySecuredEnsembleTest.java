@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.cli.backup.BackupCommand;
 import io.matriarch.harness.ensemble.FreePorts;
-import io.matriarch.harness.proxy.TcpProxy;
+import io.matriarch.harness.proxy.ClientProxy;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.MatriarchServer;
 import io.matriarch.server.config.ConfigCheck;
@@ -141,8 +141,8 @@ class VerifySecuredEnsembleTest {
                 .results()
                 .map(line -> Integer.valueOf(line.group(1)))
                 .toList();
-        try (TcpProxy first = new TcpProxy(ports.get(0));
-                TcpProxy second = new TcpProxy(ports.get(1))) {
+        try (ClientProxy first = ClientProxy.raw(ports.get(0));
+                ClientProxy second = ClientProxy.raw(ports.get(1))) {
             String text = settings.replace(trusted.toString(), store.toString())
                     .replace(":" + ports.get(0) + ":", ":" + first.port() + ":")
                     .replace(":" + ports.get(1) + ":", ":" + second.port() + ":");

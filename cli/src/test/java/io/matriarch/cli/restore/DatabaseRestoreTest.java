@@ -18,7 +18,7 @@ import io.matriarch.cli.restore.Restores.Outcome;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.FrozenTree;
 import io.matriarch.harness.ensemble.FreePorts;
-import io.matriarch.harness.proxy.TcpProxy;
+import io.matriarch.harness.proxy.ClientProxy;
 import io.matriarch.harness.tls.Extension;
 import io.matriarch.harness.tls.KeyStores;
 import io.matriarch.harness.tls.TestIdentity;
@@ -218,7 +218,7 @@ class DatabaseRestoreTest {
     void online_intoANewEnsemble_raisesTheEpoch_andSurvivesALostResponse() throws Exception {
         try (MatriarchServer server =
                         Restores.server(directory.resolve("new"), "admin.rateLimiterIntervalInMS=100000");
-                TcpProxy proxy =
+                ClientProxy proxy =
                         RestoreFaults.onAdminResponse(server.adminPort(), text -> text.contains("\"last_zxid\""))) {
             assertThat(online(source, point, address(server), "http://" + proxy.connectString(), "--yes")
                             .succeeded()
@@ -238,7 +238,7 @@ class DatabaseRestoreTest {
                 Integer.getInteger("matriarch.restore.step", Restores.random().nextInt(responses.size())));
         CompletableFuture<Process> process = new CompletableFuture<>();
         try (MatriarchServer server = Restores.server(directory.resolve("new"));
-                TcpProxy proxy = RestoreFaults.onAdminResponse(
+                ClientProxy proxy = RestoreFaults.onAdminResponse(
                         server.adminPort(),
                         text -> text.contains(fatal)
                                 && !process.join()

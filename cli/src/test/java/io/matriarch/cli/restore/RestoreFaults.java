@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.matriarch.harness.proxy.ClientProxy;
 import io.matriarch.harness.proxy.ClientProxy.Cut;
 import io.matriarch.harness.proxy.StreamInterceptor;
-import io.matriarch.harness.proxy.TcpProxy;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -46,8 +45,8 @@ final class RestoreFaults {
     }
 
     /** Closes the connection instead of forwarding a response that {@code isLost} accepts. */
-    static TcpProxy onAdminResponse(int adminPort, Predicate<String> isLost) {
-        return new TcpProxy(adminPort, () -> new StreamInterceptor() {
+    static ClientProxy onAdminResponse(int adminPort, Predicate<String> isLost) {
+        return ClientProxy.raw(adminPort, () -> new StreamInterceptor() {
             @Override
             public void copyToClient(InputStream server, OutputStream client) throws IOException {
                 byte[] chunk = new byte[1 << 16];

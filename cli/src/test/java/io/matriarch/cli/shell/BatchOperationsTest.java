@@ -9,7 +9,6 @@ import io.matriarch.cli.history.HistoryCommand;
 import io.matriarch.core.request.ZnodeConfig;
 import io.matriarch.harness.proxy.ClientProxy;
 import io.matriarch.harness.proxy.StreamInterceptor;
-import io.matriarch.harness.proxy.TcpProxy;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.testkit.TestEnsemble;
 import io.matriarch.wire.client.OpCode;
@@ -205,7 +204,7 @@ class BatchOperationsTest {
     @Test
     void anUnknownOperationClosesTheConnection_andTheCommandStillSucceeds() throws Exception {
         createChildren("/moved", "c", 2);
-        try (TcpProxy proxy = new TcpProxy(keeper.server(1).clientPort(), () -> new StreamInterceptor() {
+        try (ClientProxy proxy = ClientProxy.raw(keeper.server(1).clientPort(), () -> new StreamInterceptor() {
             @Override
             public void copyToServer(InputStream from, OutputStream server) throws IOException {
                 DataInputStream in = new DataInputStream(from);

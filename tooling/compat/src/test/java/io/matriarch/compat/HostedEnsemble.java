@@ -5,7 +5,7 @@ import static io.matriarch.harness.await.Await.await;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.ServerProcess;
 import io.matriarch.harness.ensemble.ServerStatus;
-import io.matriarch.harness.proxy.TcpProxy;
+import io.matriarch.harness.proxy.ClientProxy;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -23,7 +23,7 @@ final class HostedEnsemble implements AutoCloseable {
     private final EnsembleProcess ensemble;
     private final NetworkHosts hosts;
     private final VoteRelay votes = new VoteRelay();
-    private final List<TcpProxy> cables = new ArrayList<>();
+    private final List<ClientProxy> cables = new ArrayList<>();
 
     /** Gives the servers of {@code ensemble}, none of which runs, their hosts. */
     HostedEnsemble(EnsembleProcess ensemble) throws IOException {
@@ -44,7 +44,7 @@ final class HostedEnsemble implements AutoCloseable {
         int sid = server.sid();
         String host = hosts.address(sid);
         int clientPort = server.clientAddress().getPort();
-        cables.add(new TcpProxy(server.clientAddress(), new InetSocketAddress(host, clientPort)));
+        cables.add(ClientProxy.raw(server.clientAddress(), new InetSocketAddress(host, clientPort)));
         ConfigLines config = new ConfigLines(server);
         config.remove("server.");
         config.remove("clientPortAddress=");
@@ -93,7 +93,7 @@ final class HostedEnsemble implements AutoCloseable {
     public void close() throws IOException {
         ensemble.close();
         votes.close();
-        cables.forEach(TcpProxy::close);
+        cables.forEach(ClientProxy::close);
         hosts.close();
     }
 }

@@ -1,7 +1,7 @@
 package io.matriarch.compat;
 
+import io.matriarch.harness.proxy.ClientProxy;
 import io.matriarch.harness.proxy.StreamInterceptor;
-import io.matriarch.harness.proxy.TcpProxy;
 import io.matriarch.wire.quorum.PacketType;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -27,7 +27,7 @@ final class QuorumGate implements AutoCloseable {
     /** How much of a snapshot passes before it is held midway: less than the least one that is sent here. */
     private static final int SNAPSHOT_BYTES = 4_000;
 
-    private final TcpProxy proxy;
+    private final ClientProxy proxy;
     private final List<Method> begun = new CopyOnWriteArrayList<>();
     private volatile Hold hold = new Hold(Place.NOWHERE);
 
@@ -62,7 +62,7 @@ final class QuorumGate implements AutoCloseable {
 
     /** A gate to the leader at this loopback port. */
     QuorumGate(int leaderPort) {
-        proxy = new TcpProxy(leaderPort, () -> new StreamInterceptor() {
+        proxy = ClientProxy.raw(leaderPort, () -> new StreamInterceptor() {
             @Override
             public void copyToClient(InputStream leader, OutputStream learner)
                     throws IOException, InterruptedException {

@@ -1,6 +1,6 @@
 package io.matriarch.compat.candidates;
 
-import io.matriarch.harness.proxy.TcpProxy;
+import io.matriarch.harness.proxy.ClientProxy;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.retry.RetryForever;
@@ -11,7 +11,7 @@ final class CuratorClients {
 
     private CuratorClients() {}
 
-    static CuratorFramework start(TcpProxy cable) {
+    static CuratorFramework start(ClientProxy cable) {
         CuratorFramework client = CuratorFrameworkFactory.newClient(
                 cable.connectString(),
                 MixedCandidatesMatrix.SESSION_TIMEOUT_MILLIS,

@@ -2,7 +2,7 @@ package io.matriarch.compat.candidates;
 
 import io.matriarch.compat.Kazoo;
 import io.matriarch.harness.process.ChildProcess;
-import io.matriarch.harness.proxy.TcpProxy;
+import io.matriarch.harness.proxy.ClientProxy;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -11,12 +11,12 @@ import java.io.UncheckedIOException;
 /** kazoo's Election, in a Python process: {@code kazoo_contender.py}. */
 final class KazooContender implements Contender {
     private final String name;
-    private final TcpProxy cable;
+    private final ClientProxy cable;
     private final Witness witness;
     private final ChildProcess process;
     private final PrintWriter commands;
 
-    KazooContender(String name, TcpProxy cable, String path, Witness witness) throws IOException {
+    KazooContender(String name, ClientProxy cable, String path, Witness witness) throws IOException {
         this.name = name;
         this.cable = cable;
         this.witness = witness;
@@ -56,7 +56,7 @@ final class KazooContender implements Contender {
     }
 
     @Override
-    public TcpProxy cable() {
+    public ClientProxy cable() {
         return cable;
     }
 

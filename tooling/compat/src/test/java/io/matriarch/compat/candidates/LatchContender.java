@@ -1,6 +1,6 @@
 package io.matriarch.compat.candidates;
 
-import io.matriarch.harness.proxy.TcpProxy;
+import io.matriarch.harness.proxy.ClientProxy;
 import java.io.IOException;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.recipes.leader.LeaderLatch;
@@ -9,13 +9,13 @@ import org.apache.curator.framework.recipes.leader.LeaderLatchListener;
 /** Curator's LeaderLatch. */
 final class LatchContender implements Contender {
     private final String name;
-    private final TcpProxy cable;
+    private final ClientProxy cable;
     private final String path;
     private final Witness witness;
     private final CuratorFramework client;
     private LeaderLatch latch;
 
-    LatchContender(String name, TcpProxy cable, String path, Witness witness) throws Exception {
+    LatchContender(String name, ClientProxy cable, String path, Witness witness) throws Exception {
         this.name = name;
         this.cable = cable;
         this.path = path;
@@ -47,7 +47,7 @@ final class LatchContender implements Contender {
     }
 
     @Override
-    public TcpProxy cable() {
+    public ClientProxy cable() {
         return cable;
     }
 

@@ -1,6 +1,6 @@
 package io.matriarch.compat.candidates;
 
-import io.matriarch.harness.proxy.TcpProxy;
+import io.matriarch.harness.proxy.ClientProxy;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -20,7 +20,7 @@ import org.apache.zookeeper.ZooKeeper;
  */
 final class MesosContender implements Contender, Watcher {
     private final String name;
-    private final TcpProxy cable;
+    private final ClientProxy cable;
     private final String path;
     private final Witness witness;
     private final ExecutorService thread = Executors.newSingleThreadExecutor(task -> {
@@ -32,7 +32,7 @@ final class MesosContender implements Contender, Watcher {
     private ZooKeeper client;
     private String own = "";
 
-    MesosContender(String name, TcpProxy cable, String path, Witness witness) throws IOException {
+    MesosContender(String name, ClientProxy cable, String path, Witness witness) throws IOException {
         this.name = name;
         this.cable = cable;
         this.path = path;
@@ -106,7 +106,7 @@ final class MesosContender implements Contender, Watcher {
     }
 
     @Override
-    public TcpProxy cable() {
+    public ClientProxy cable() {
         return cable;
     }
 

@@ -10,7 +10,7 @@ import io.matriarch.compat.Kazoo;
 import io.matriarch.compat.Servers;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
-import io.matriarch.harness.proxy.TcpProxy;
+import io.matriarch.harness.proxy.ClientProxy;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -54,7 +54,7 @@ class MixedCandidatesMatrix {
 
     /** How the other library's contenders are made. */
     private interface Maker {
-        Contender enter(String name, TcpProxy cable, String path, Witness witness) throws Exception;
+        Contender enter(String name, ClientProxy cable, String path, Witness witness) throws Exception;
     }
 
     @AfterEach
@@ -115,8 +115,8 @@ class MixedCandidatesMatrix {
         observer.create(path, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         for (int i = 0; i < CONTENDERS; i++) {
             int size = ensemble.servers().size();
-            TcpProxy cable =
-                    new TcpProxy(ensemble.server(1 + i % size).clientAddress().getPort());
+            ClientProxy cable = ClientProxy.raw(
+                    ensemble.server(1 + i % size).clientAddress().getPort());
             contenders.add(
                     i % 2 == 0
                             ? OurContender.enter("ours" + i, cable, path, layout, witness)

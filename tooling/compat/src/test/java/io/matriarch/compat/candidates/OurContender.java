@@ -3,12 +3,12 @@ package io.matriarch.compat.candidates;
 import io.matriarch.candidate.Candidacy;
 import io.matriarch.candidate.CandidacyEvent;
 import io.matriarch.candidate.Layout;
-import io.matriarch.harness.proxy.TcpProxy;
+import io.matriarch.harness.proxy.ClientProxy;
 import java.time.Duration;
 
 /** A candidacy of ours, under another library's names. */
-record OurContender(String name, TcpProxy cable, Candidacy candidacy) implements Contender {
-    static OurContender enter(String name, TcpProxy cable, String path, Layout layout, Witness witness) {
+record OurContender(String name, ClientProxy cable, Candidacy candidacy) implements Contender {
+    static OurContender enter(String name, ClientProxy cable, String path, Layout layout, Witness witness) {
         String content = layout == Layout.MESOS ? "{\"id\":\"" + name + "\"}" : name;
         Candidacy candidacy = Candidacy.builder(cable.connectString(), path)
                 .layout(layout)

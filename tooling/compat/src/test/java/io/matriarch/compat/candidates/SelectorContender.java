@@ -1,6 +1,6 @@
 package io.matriarch.compat.candidates;
 
-import io.matriarch.harness.proxy.TcpProxy;
+import io.matriarch.harness.proxy.ClientProxy;
 import java.util.concurrent.Semaphore;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.recipes.leader.LeaderSelector;
@@ -9,13 +9,13 @@ import org.apache.curator.framework.recipes.leader.LeaderSelectorListenerAdapter
 /** Curator's LeaderSelector, which queues again by itself. */
 final class SelectorContender extends LeaderSelectorListenerAdapter implements Contender {
     private final String name;
-    private final TcpProxy cable;
+    private final ClientProxy cable;
     private final Witness witness;
     private final CuratorFramework client;
     private final LeaderSelector selector;
     private final Semaphore resignations = new Semaphore(0);
 
-    SelectorContender(String name, TcpProxy cable, String path, Witness witness) {
+    SelectorContender(String name, ClientProxy cable, String path, Witness witness) {
         this.name = name;
         this.cable = cable;
         this.witness = witness;
@@ -42,7 +42,7 @@ final class SelectorContender extends LeaderSelectorListenerAdapter implements C
     }
 
     @Override
-    public TcpProxy cable() {
+    public ClientProxy cable() {
         return cable;
     }
 

@@ -9,7 +9,6 @@ import io.matriarch.candidate.ScheduledJob;
 import io.matriarch.candidate.TlsSocket;
 import io.matriarch.harness.await.Await;
 import io.matriarch.harness.proxy.ClientProxy;
-import io.matriarch.harness.proxy.TcpProxy;
 import io.matriarch.harness.tls.KeyStores;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -225,26 +224,26 @@ public final class ClientProbe {
     }
 
     private boolean silentServer(int target, ZKClientConfig settings) throws InterruptedException {
-        List<TcpProxy> proxies =
-                Stream.generate(() -> new TcpProxy(target)).limit(3).toList();
-        String servers = proxies.stream().map(TcpProxy::connectString).collect(Collectors.joining(","));
+        List<ClientProxy> proxies =
+                Stream.generate(() -> ClientProxy.raw(target)).limit(3).toList();
+        String servers = proxies.stream().map(ClientProxy::connectString).collect(Collectors.joining(","));
         try (Candidacy candidacy = Candidacy.builder(servers, root + "/silent-" + target)
                 .clientConfig(settings)
                 .start()) {
             Leadership leadership = candidacy.awaitLeadership(TIMEOUT).orElseThrow();
-            TcpProxy silent = inUse(proxies);
+            ClientProxy silent = inUse(proxies);
             silent.dropTraffic();
             return !Await.isTrueWithin(PAST_THE_LEASE, () -> !leadership.isCurrent())
                     && !inUse(proxies).equals(silent);
         } finally {
-            proxies.forEach(TcpProxy::close);
+            proxies.forEach(ClientProxy::close);
         }
     }
 
-    private static TcpProxy inUse(List<TcpProxy> proxies) {
+    private static ClientProxy inUse(List<ClientProxy> proxies) {
         return proxies.stream()
                 .filter(proxy -> proxy.lastSentNanos() != 0)
-                .max(Comparator.comparingLong(TcpProxy::lastSentNanos))
+                .max(Comparator.comparingLong(ClientProxy::lastSentNanos))
                 .orElseThrow();
     }
 }

@@ -10,7 +10,7 @@ import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.harness.ensemble.TlsSetup;
 import io.matriarch.harness.process.ProcessCommand;
 import io.matriarch.harness.process.ProcessResult;
-import io.matriarch.harness.proxy.TcpProxy;
+import io.matriarch.harness.proxy.ClientProxy;
 import io.matriarch.harness.tls.KeyStores;
 import java.io.File;
 import java.io.IOException;
@@ -151,7 +151,7 @@ class ClientReleasesMatrix {
                             jars,
                             Stream.of(
                                     locationOf(Candidacy.class),
-                                    locationOf(TcpProxy.class),
+                                    locationOf(ClientProxy.class),
                                     locationOf(ClientProbe.class)))
                     .toList();
         }

@@ -2,14 +2,14 @@ package io.matriarch.compat.guide;
 
 import io.matriarch.harness.process.ChildProcess;
 import io.matriarch.harness.process.ProcessCommand;
-import io.matriarch.harness.proxy.TcpProxy;
+import io.matriarch.harness.proxy.ClientProxy;
 import java.nio.file.Path;
 import java.util.function.BiFunction;
 
 /** One host of the service, with its own paths to the server and to the database. Each of its processes has a new name. */
 final class ExampleInstance implements AutoCloseable {
-    final TcpProxy toServer;
-    final TcpProxy toDatabase;
+    final ClientProxy toServer;
+    final ClientProxy toDatabase;
 
     private final String host;
     private final Path directory;
@@ -26,8 +26,8 @@ final class ExampleInstance implements AutoCloseable {
             BiFunction<String, Integer, ProcessCommand> commands) {
         this.host = host;
         this.directory = directory;
-        toServer = new TcpProxy(serverPort);
-        toDatabase = new TcpProxy(databasePort);
+        toServer = ClientProxy.raw(serverPort);
+        toDatabase = ClientProxy.raw(databasePort);
         command = commands.apply(toServer.connectString(), toDatabase.port()).in(directory);
     }
 

@@ -2,7 +2,7 @@ package io.matriarch.compat.guide;
 
 import io.matriarch.compat.guide.LedgerTables.Write;
 import io.matriarch.harness.ensemble.ProcessSignal;
-import io.matriarch.harness.proxy.TcpProxy;
+import io.matriarch.harness.proxy.ClientProxy;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -105,7 +105,7 @@ abstract class ExampleSoak {
     }
 
     /** A transaction or a job's run stays open while the servers are unreachable. Any other work continues until it is stopped. */
-    private void cut(GuideFault fault, ExampleInstance victim, TcpProxy path) throws IOException {
+    private void cut(GuideFault fault, ExampleInstance victim, ClientProxy path) throws IOException {
         path.dropTraffic();
         boolean staysOpen = service.scenario.isTransactional() || service.scenario == GuideScenario.JOBS;
         if (fault == GuideFault.CUT_FROM_DATABASE || !staysOpen) {

@@ -1,5 +1,6 @@
 package io.matriarch.compat.overload;
 
+import io.matriarch.harness.proxy.ClientProxy;
 import io.matriarch.wire.client.ErrorCode;
 import io.matriarch.wire.client.OpCode;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.zookeeper.AddWatchMode;
 import org.apache.zookeeper.Watcher;
@@ -39,7 +41,17 @@ record JavaWatcher(int watches, Reconnect reconnect) implements Workload {
         Trial trial = group.trial();
         PipelineClient writer = group.open();
         writer.batch(watches, NAME_BYTES, i -> Requests.create(path(group, i), 0, Requests.PERSISTENT));
-        ReconnectProxy proxy = new ReconnectProxy(group.nextServer(), () -> trial.count("setWatches cut off"));
+        AtomicBoolean cutsNext = new AtomicBoolean();
+        ClientProxy proxy = new ClientProxy(group.nextServer().getPort(), request -> {
+            boolean setsWatches =
+                    request.operation() == OpCode.SET_WATCHES || request.operation() == OpCode.SET_WATCHES2;
+            if (!setsWatches || !cutsNext.getAndSet(false)) {
+                return ClientProxy.Cut.NONE;
+            }
+            trial.count("setWatches cut off");
+            return ClientProxy.Cut.AFTER_REPLY;
+        });
+        PausedAddress address = new PausedAddress(proxy.port());
         Set<String> notified = ConcurrentHashMap.newKeySet();
         AtomicInteger connects = new AtomicInteger();
         ZooKeeper client = new ZooKeeper(
@@ -53,10 +65,10 @@ record JavaWatcher(int watches, Reconnect reconnect) implements Workload {
                     }
                 },
                 false,
-                proxy);
+                address);
         trial.onClose(() -> {
             try (proxy) {
-                proxy.release();
+                address.release();
                 client.close();
             }
         });
@@ -65,10 +77,12 @@ record JavaWatcher(int watches, Reconnect reconnect) implements Workload {
             // Let the other clients build up their load.
             trial.isLoadedAfter(Pace.STEP_MILLIS);
             if (reconnect != Reconnect.NONE) {
-                proxy.disconnect(reconnect == Reconnect.CUT_OFF);
+                address.pause();
+                cutsNext.set(reconnect == Reconnect.CUT_OFF);
+                proxy.breakConnections();
             }
             List<String> changed = change(group, writer);
-            proxy.release();
+            address.release();
             awaitEvents(trial, client);
             long missed =
                     changed.stream().filter(path -> !notified.contains(path)).count();

@@ -17,11 +17,12 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
+import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client connection that sends only the frames that it is given: no pings, retries or reconnects (CLIENT-2 to CLIENT-6). Not
- * thread-safe.
+ * A client connection that sends only the frames that it is given: no pings, retries or reconnects (CLIENT-2 to CLIENT-6). For
+ * well-formed requests, use a {@link RawSession}. Not thread-safe.
  */
 public final class RawConnection implements AutoCloseable {
     private static final int TIMEOUT_MILLIS = 10_000;
@@ -38,7 +39,12 @@ public final class RawConnection implements AutoCloseable {
 
     /** Connects without sending anything, with this timeout for connecting and for each read. */
     public RawConnection(InetSocketAddress server, int timeoutMillis) throws IOException {
-        this(open(server, timeoutMillis));
+        this(server, timeoutMillis, null);
+    }
+
+    /** Connects over TLS, or in plaintext if {@code tls} is null, with this timeout for connecting and for each read. */
+    public RawConnection(InetSocketAddress server, int timeoutMillis, @Nullable SSLContext tls) throws IOException {
+        this(open(server, timeoutMillis, tls));
     }
 
     /** Takes ownership of a connected socket, such as a TLS socket, and keeps its options. */
@@ -48,8 +54,9 @@ public final class RawConnection implements AutoCloseable {
         in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
     }
 
-    private static Socket open(InetSocketAddress server, int timeoutMillis) throws IOException {
-        Socket socket = new Socket();
+    private static Socket open(InetSocketAddress server, int timeoutMillis, @Nullable SSLContext tls)
+            throws IOException {
+        Socket socket = tls == null ? new Socket() : tls.getSocketFactory().createSocket();
         try {
             socket.setTcpNoDelay(true);
             socket.setSoTimeout(timeoutMillis);
@@ -86,7 +93,15 @@ public final class RawConnection implements AutoCloseable {
 
     /** Buffers a request with the next xid, so that several requests can leave in one packet. */
     public void enqueue(Request request) throws IOException {
-        write(new ClientRequest(++lastXid, request.opcode(), request.encode()).encode());
+        enqueue(++lastXid, request);
+    }
+
+    void enqueue(int xid, Request request) throws IOException {
+        write(new ClientRequest(xid, request.opcode(), request.encode()).encode());
+    }
+
+    InetSocketAddress server() {
+        return new InetSocketAddress(socket.getInetAddress(), socket.getPort());
     }
 
     /** Sends the buffered requests. */

@@ -1,40 +1,48 @@
 package io.matriarch.harness.proxy;
 
-import java.io.BufferedInputStream;
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.net.ProtocolException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.util.concurrent.CompletableFuture;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A proxy for the client protocol that can drop a chosen request or its reply, and then closes the connection. */
+/**
+ * A TCP proxy that can close its connections, or drop all traffic without closing them to simulate a partition. The constructors create a
+ * proxy for ZooKeeper's client protocol, which can also cut a connection at a chosen request. A {@link #raw} proxy carries any protocol.
+ */
 public final class ClientProxy implements AutoCloseable {
-    private static final int NO_XID = Integer.MIN_VALUE;
-    private static final int REQUEST_SESSION_OFFSET = 16;
-    private static final int RESPONSE_SESSION_OFFSET = 8;
+    private static final int CONNECT_MILLIS = 5_000;
+    private static final int BACKLOG = 50;
 
-    /** Above any reply, and below any four-letter word that is read as a length. */
-    private static final int MAX_FRAME_BYTES = 256 << 20;
+    private final ServerSocket listener;
+    private final InetSocketAddress target;
 
-    /** A connect response with a timeout of zero, which means that the session has expired. */
-    private static final byte[] EXPIRED = ByteBuffer.allocate(37).putInt(16, 16).array();
+    /** Null for the client protocol. */
+    private final @Nullable Supplier<StreamInterceptor> streams;
 
-    private final TcpProxy transport;
+    private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
     private final AtomicReference<@Nullable PendingCut> pending = new AtomicReference<>();
     private volatile Interceptor interceptor;
+    private volatile boolean isDropping;
+    private volatile long lastSentNanos;
 
-    /** The message that is lost together with the connection. */
+    /** The point at which the connection is closed. */
     public enum Cut {
         NONE,
         /** The server never receives the request. */
         REQUEST,
         /** The server executes the request, and the client never receives the reply. */
-        REPLY
+        REPLY,
+        /** The client receives the reply, and the server receives no later request. */
+        AFTER_REPLY
     }
 
     /**
@@ -61,34 +69,72 @@ public final class ClientProxy implements AutoCloseable {
 
     private record PendingCut(int operation, Cut cut) {}
 
-    /** Creates a proxy to a loopback port. */
+    /** Creates a proxy for the client protocol to a loopback port. */
     public ClientProxy(int serverPort) {
         this(serverPort, request -> Cut.NONE);
     }
 
-    /** Creates a proxy to a loopback port with an initial interceptor. */
+    /** Creates a proxy for the client protocol to a loopback port, with an initial interceptor. */
     public ClientProxy(int serverPort, Interceptor interceptor) {
-        this.interceptor = interceptor;
-        transport = new TcpProxy(serverPort, FrameInterceptor::new);
+        this(loopback(0), loopback(serverPort), null, interceptor);
     }
 
-    /** Returns the proxy's address for a ZooKeeper client. */
+    private ClientProxy(
+            InetSocketAddress address,
+            InetSocketAddress target,
+            @Nullable Supplier<StreamInterceptor> streams,
+            Interceptor interceptor) {
+        this.target = target;
+        this.streams = streams;
+        this.interceptor = interceptor;
+        try {
+            listener = new ServerSocket(address.getPort(), BACKLOG, address.getAddress());
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot listen on " + address, e);
+        }
+        start(this::accept);
+    }
+
+    /** Creates a proxy for any protocol to a loopback port. */
+    public static ClientProxy raw(int targetPort) {
+        return raw(loopback(0), loopback(targetPort));
+    }
+
+    /** Creates a proxy for any protocol that listens on {@code address} and forwards to {@code target}. */
+    public static ClientProxy raw(InetSocketAddress address, InetSocketAddress target) {
+        return new ClientProxy(address, target, () -> new StreamInterceptor() {}, request -> Cut.NONE);
+    }
+
+    /** Creates a proxy for any protocol to a loopback port. {@code streams} is called once for each connection. */
+    public static ClientProxy raw(int targetPort, Supplier<StreamInterceptor> streams) {
+        return new ClientProxy(loopback(0), loopback(targetPort), streams, request -> Cut.NONE);
+    }
+
+    /** Returns the port that the proxy listens on. */
+    public int port() {
+        return listener.getLocalPort();
+    }
+
+    /** Returns the proxy's loopback address for a ZooKeeper client. */
     public String connectString() {
-        return transport.connectString();
+        return "127.0.0.1:" + port();
     }
 
     /** Replaces the interceptor of all connections. */
     public void intercept(Interceptor next) {
+        requireClientProtocol();
         interceptor = next;
     }
 
     /** Drops the next request with this opcode. */
     public void dropRequest(int operation) {
+        requireClientProtocol();
         pending.set(new PendingCut(operation, Cut.REQUEST));
     }
 
     /** Drops the reply to the next request with this opcode. */
     public void dropReply(int operation) {
+        requireClientProtocol();
         pending.set(new PendingCut(operation, Cut.REPLY));
     }
 
@@ -97,82 +143,164 @@ public final class ClientProxy implements AutoCloseable {
         return pending.get() != null;
     }
 
+    /** Starts dropping all traffic in both directions. */
+    public void dropTraffic() {
+        isDropping = true;
+    }
+
+    /** Returns the {@link System#nanoTime} at which client data was last forwarded to the server, or 0 if never. */
+    public long lastSentNanos() {
+        return lastSentNanos;
+    }
+
+    /** Closes the existing connections and forwards traffic on new ones. */
+    public void heal() {
+        breakConnections();
+        isDropping = false;
+    }
+
+    /** Closes all connections. New connections are still accepted. */
+    public void breakConnections() {
+        connections.forEach(Connection::close);
+    }
+
     /** Closes all connections and refuses new ones. */
     @Override
     public void close() {
-        transport.close();
+        try {
+            listener.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        breakConnections();
     }
 
-    private final class FrameInterceptor implements StreamInterceptor {
-        private final CompletableFuture<OutputStream> toClient = new CompletableFuture<>();
-        private volatile long sessionId;
-        private volatile boolean isConnectResponseLost;
-        private volatile int lostXid = NO_XID;
+    private void requireClientProtocol() {
+        if (streams != null) {
+            throw new IllegalStateException("a raw proxy does not see requests: use a constructor of ClientProxy");
+        }
+    }
 
-        @Override
-        public void copyToServer(InputStream client, OutputStream server) throws IOException {
-            DataInputStream in = new DataInputStream(new BufferedInputStream(client));
-            byte[] frame = read(in);
-            if (!interceptor.admits(ByteBuffer.wrap(frame).getLong(REQUEST_SESSION_OFFSET))) {
-                write(EXPIRED, toClient.join());
-                in.transferTo(OutputStream.nullOutputStream());
-                return;
-            }
-            Cut cut = interceptor.onConnect();
-            isConnectResponseLost = cut == Cut.REPLY;
-            while (cut == Cut.NONE) {
-                write(frame, server);
-                frame = read(in);
-                cut = decide(frame);
-            }
-            if (cut == Cut.REPLY) {
-                lostXid = ByteBuffer.wrap(frame).getInt(0);
-                write(frame, server);
-                // The other direction closes the connection when the reply arrives.
-                in.transferTo(OutputStream.nullOutputStream());
+    private void accept() {
+        while (!listener.isClosed()) {
+            try {
+                Connection connection = new Connection(listener.accept());
+                connections.add(connection);
+                start(connection::run);
+            } catch (IOException e) {
+                // The listening socket was closed.
             }
         }
+        // A connection may have been accepted concurrently with close().
+        breakConnections();
+    }
 
-        private Cut decide(byte[] frame) {
-            int operation = ByteBuffer.wrap(frame).getInt(Integer.BYTES);
+    private static InetSocketAddress loopback(int port) {
+        return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+    }
+
+    private static void start(Runnable task) {
+        Thread thread = new Thread(task, "tcp-proxy");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    /** Gives a pending cut precedence over the current interceptor. */
+    private final class Cuts implements Interceptor {
+        @Override
+        public Cut on(Request request) {
             PendingCut next = pending.get();
-            if (next != null && next.operation() == operation && pending.compareAndSet(next, null)) {
+            if (next != null && next.operation() == request.operation() && pending.compareAndSet(next, null)) {
                 return next.cut();
             }
-            return interceptor.on(new Request(sessionId, operation, new String(frame, StandardCharsets.ISO_8859_1)));
+            return interceptor.on(request);
         }
 
         @Override
-        public void copyToClient(InputStream server, OutputStream client) throws IOException {
-            toClient.complete(client);
-            DataInputStream in = new DataInputStream(new BufferedInputStream(server));
-            byte[] frame = read(in);
-            if (isConnectResponseLost) {
+        public boolean admits(long sessionId) {
+            return interceptor.admits(sessionId);
+        }
+
+        @Override
+        public Cut onConnect() {
+            return interceptor.onConnect();
+        }
+    }
+
+    private interface Copy {
+        void run() throws IOException, InterruptedException;
+    }
+
+    private final class Connection {
+        private final Socket client;
+        private final Socket server = new Socket();
+
+        Connection(Socket client) {
+            this.client = client;
+        }
+
+        void run() {
+            StreamInterceptor copier = streams == null ? new FrameInterceptor(new Cuts()) : streams.get();
+            try {
+                copier.configure(server);
+                client.setTcpNoDelay(true);
+                server.setTcpNoDelay(true);
+                server.connect(target, CONNECT_MILLIS);
+                InputStream fromServer = server.getInputStream();
+                OutputStream toClient = output(client, false);
+                start(() -> copy(() -> copier.copyToClient(fromServer, toClient)));
+            } catch (IOException e) {
+                // The server is unreachable. Close the connection so that the client retries.
+                close();
                 return;
             }
-            sessionId = ByteBuffer.wrap(frame).getLong(RESPONSE_SESSION_OFFSET);
-            do {
-                write(frame, client);
-                frame = read(in);
-            } while (ByteBuffer.wrap(frame).getInt(0) != lostXid);
+            copy(() -> copier.copyToServer(client.getInputStream(), output(server, true)));
         }
-    }
 
-    private static byte[] read(DataInputStream in) throws IOException {
-        int length = in.readInt();
-        if (length < 0 || length > MAX_FRAME_BYTES) {
-            // Another test's server can still dial a port that it has lost to this proxy.
-            throw new ProtocolException("invalid frame length " + length);
+        private void copy(Copy copy) {
+            try {
+                copy.run();
+            } catch (IOException e) {
+                // One side closed the connection; the other side is closed below.
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            } finally {
+                // A partition also hides that one side has closed.
+                if (!isDropping) {
+                    close();
+                }
+            }
         }
-        byte[] frame = new byte[length];
-        in.readFully(frame);
-        return frame;
-    }
 
-    private static void write(byte[] frame, OutputStream out) throws IOException {
-        out.write(ByteBuffer.allocate(Integer.BYTES + frame.length)
-                .putInt(frame.length)
-                .put(frame)
-                .array());
+        private OutputStream output(Socket socket, boolean isToServer) throws IOException {
+            OutputStream out = socket.getOutputStream();
+            return new OutputStream() {
+                @Override
+                public void write(int value) throws IOException {
+                    write(new byte[] {(byte) value}, 0, 1);
+                }
+
+                @Override
+                public void write(byte[] bytes, int offset, int length) throws IOException {
+                    if (isDropping) {
+                        return;
+                    }
+                    if (isToServer) {
+                        // Set before the write, because the receiver may query it immediately.
+                        lastSentNanos = System.nanoTime();
+                    }
+                    out.write(bytes, offset, length);
+                }
+            };
+        }
+
+        void close() {
+            connections.remove(this);
+            try (server) {
+                client.close();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
     }
 }

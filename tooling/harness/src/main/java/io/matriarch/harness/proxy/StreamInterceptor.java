@@ -6,7 +6,7 @@ import java.io.OutputStream;
 import java.net.Socket;
 
 /**
- * Copies the bytes of one connection through a {@link TcpProxy}. Each direction runs on its own thread. When either method returns or
+ * Copies the bytes of one connection through a {@link ClientProxy#raw raw proxy}. Each direction runs on its own thread. When either method returns or
  * throws, the proxy closes the connection on both sides.
  */
 public interface StreamInterceptor {

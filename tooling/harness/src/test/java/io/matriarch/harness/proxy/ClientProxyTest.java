@@ -1,6 +1,7 @@
 package io.matriarch.harness.proxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.matriarch.harness.client.RawConnection;
 import io.matriarch.junit.VerifyTier;
@@ -12,6 +13,8 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -37,8 +40,7 @@ class ClientProxyTest {
     void connect() throws IOException {
         listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         proxy = new ClientProxy(listener.getLocalPort());
-        int port = Integer.parseInt(proxy.connectString().split(":")[1]);
-        client = new RawConnection(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+        client = new RawConnection(new InetSocketAddress(InetAddress.getLoopbackAddress(), proxy.port()));
         server = new RawConnection(listener.accept());
     }
 
@@ -116,5 +118,34 @@ class ClientProxyTest {
         client.send(CONNECT.encode());
         server.send(Bytes.wrap(server.read()));
         assertThat(client.receive()).isNull();
+    }
+
+    @Test
+    void cutAfterReply_deliversThatReplyAndForwardsNoLaterRequest() throws IOException {
+        handshake();
+        proxy.intercept(request -> ClientProxy.Cut.AFTER_REPLY);
+        client.enqueue(SYNC);
+        client.send(SYNC);
+        server.send(Bytes.wrap(server.read()));
+        assertThat(ByteBuffer.wrap(client.read()).getInt()).isEqualTo(1);
+        assertThat(client.receive()).isNull();
+        assertThat(server.receive()).isNull();
+    }
+
+    @Test
+    void dropTraffic_forwardsAndClosesNothing_untilHealed() throws IOException {
+        try (ClientProxy raw = ClientProxy.raw(listener.getLocalPort());
+                Socket near = new Socket(InetAddress.getLoopbackAddress(), raw.port());
+                Socket far = listener.accept()) {
+            near.getOutputStream().write(1);
+            assertThat(far.getInputStream().read()).isEqualTo(1);
+            assertThat(raw.lastSentNanos()).isNotZero();
+            raw.dropTraffic();
+            near.getOutputStream().write(2);
+            far.setSoTimeout(200);
+            assertThatThrownBy(() -> far.getInputStream().read()).isInstanceOf(SocketTimeoutException.class);
+            raw.heal();
+            assertThat(far.getInputStream().read()).as("closed").isEqualTo(-1);
+        }
     }
 }
