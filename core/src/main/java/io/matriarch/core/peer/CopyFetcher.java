@@ -21,6 +21,8 @@ final class CopyFetcher {
     private static final int MAX_DELAY_MILLIS = 30_000;
 
     private final ZabContext zab;
+    private final IntegrityChecks integrity;
+    private final Looking looking;
 
     /** The sources that have failed. Each is asked again only after the others. */
     private final Set<ServerId> failedSources = new TreeSet<>();
@@ -51,12 +53,39 @@ final class CopyFetcher {
         }
     }
 
-    CopyFetcher(ZabContext zab) {
+    CopyFetcher(ZabContext zab, IntegrityChecks integrity, Looking looking) {
         this.zab = zab;
+        this.integrity = integrity;
+        this.looking = looking;
     }
 
-    /** Plans or starts an attempt if the rules name a source. Called at the end of each step in which this server withholds its vote. */
+    /** Installs a complete copy if this server has released its tree for it, and so does not vote. */
+    void replaceReleasedTree() {
+        if (zab.history().isReleased()) {
+            install();
+        }
+    }
+
+    /** Installs, plans or starts a copy. Called at the end of each step in which this server takes part in an election. */
     void advance() {
+        if (!mayChangeHistory()) {
+            cancelPlan();
+        } else if (!install()) {
+            plan();
+        }
+    }
+
+    /**
+     * Whether no election waits for this server's vote and no leader has its connection, so that neither would see its history change. A
+     * copy that has started continues otherwise too, because that election can fail.
+     */
+    private boolean mayChangeHistory() {
+        ServerId leader = looking.chosenLeader();
+        return leader == null ? looking.isAbstaining() : isFirstArrivingFrom(leader);
+    }
+
+    /** Plans or starts an attempt if the rules name a source. */
+    private void plan() {
         ServerId source = attempt == null ? nextSource() : null;
         if (source == null) {
             cancelPlan();
@@ -78,11 +107,6 @@ final class CopyFetcher {
         return zab.guard().copySource(failedSources);
     }
 
-    /** Whether the arriving tree does not fit next to the current one. */
-    boolean lacksRoom() {
-        return attempt != null && attempt.incoming != null && attempt.incoming.lacksRoom();
-    }
-
     /** Whether {@code source} has begun to send this server's first copy. A server with an older copy needs only a DIFF from a leader. */
     boolean isFirstArrivingFrom(ServerId source) {
         return attempt != null
@@ -96,7 +120,21 @@ final class CopyFetcher {
         startNanos = Long.MAX_VALUE;
     }
 
+    /** Handles a response to a request for a copy. An arriving tree that does not fit next to the current one replaces it, or ends. */
     void received(ServerId from, CopyMessage response) {
+        accept(from, response);
+        if (attempt == null || attempt.incoming == null || !attempt.incoming.lacksRoom()) {
+            return;
+        }
+        if (mayChangeHistory()) {
+            looking.withdraw("this server makes room for a newer copy");
+            zab.history().release(zab.now());
+        } else {
+            abandon();
+        }
+    }
+
+    private void accept(ServerId from, CopyMessage response) {
         Attempt current = attempt;
         if (current == null || current.id != response.id() || !current.source.equals(from) || !current.needsSource()) {
             return;
@@ -159,16 +197,16 @@ final class CopyFetcher {
         delayMillis = Math.min(2 * delayMillis, MAX_DELAY_MILLIS);
     }
 
-    /** Removes and returns the copy once it can be installed; null until then. */
-    @Nullable
-    IncomingCopy takeComplete() {
+    /** Installs the copy if it is complete, and returns whether it was. */
+    private boolean install() {
         IncomingCopy incoming = attempt == null ? null : attempt.incoming;
         if (incoming == null || !incoming.isComplete()) {
-            return null;
+            return false;
         }
         attempt = null;
         delayMillis = FIRST_DELAY_MILLIS;
-        return incoming;
+        looking.restartVote("this server has copied another voter's data", () -> integrity.install(incoming));
+        return true;
     }
 
     /** Ends the current attempt, if any. */

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Gives provisional copies of this server's history to voters that may not vote (ZAB-21). It works in every role, because a server that
  * has just lost its quorum leads or follows for a while. A copy is the history at the time of its first request.
  */
-final class CopySender {
+final class CopySender implements Component {
     private final ZabContext zab;
     private final History history;
 
@@ -107,8 +107,9 @@ final class CopySender {
         return new CopyMessage.Piece(copy.id, copy.pieces++, header, snapshot, records);
     }
 
-    /** Ends the copies that are no longer requested, or that retain a replaced tree or too many old versions. Called after each step. */
-    void limitMemory() {
+    /** Ends the copies that are no longer requested, or that retain a replaced tree or too many old versions. */
+    @Override
+    public void endStep(Role role) {
         if (copies.isEmpty()) {
             return;
         }

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  *   └────► adjourned   a quorum has not contradicted this server; it joins the election, and can still be upheld or lose
  * </pre>
  */
-final class DigestDispute {
+final class DigestDispute implements Component {
     private static final int POLL_MILLIS = 500;
 
     /** Long enough for a live leader to bring a lagging voter up to the disputed transaction. */
@@ -181,14 +181,17 @@ final class DigestDispute {
         return decide(known) && (wasOpen || !zab.history().isTrusted());
     }
 
-    /** Polls the voters. Returns whether the dispute is no longer open as a result. */
-    boolean timePassed(Now now) {
+    /** Polls the voters while the dispute is open, and lets this server vote once it is not. */
+    @Override
+    public void timePassed(Role role) {
+        Now now = zab.now();
         Case known = current;
-        if (known == null || !isOpen() || !now.isAtOrAfter(known.pollNanos)) {
-            return false;
+        if (!(role instanceof Looking looking) || known == null || !isOpen() || !now.isAtOrAfter(known.pollNanos)) {
+            return;
         }
         if (decide(known)) {
-            return true;
+            looking.begin();
+            return;
         }
         poll(known);
         if (now.isAtOrAfter(known.warnNanos)) {
@@ -200,15 +203,14 @@ final class DigestDispute {
                             + " your applications. Then stop the servers, replace version-2 of each wrong one with a copy from"
                             + " the right one, and start them");
         }
-        return false;
     }
 
-    long deadlineNanos() {
-        return current != null && isOpen() ? current.pollNanos : Long.MAX_VALUE;
-    }
-
-    /** The time at which a follower must next poll the voters about a ZooKeeper leader's digests. */
-    long driftDeadlineNanos() {
+    /** The next poll of the voters: about an open dispute or, at a follower, about a ZooKeeper leader's digests. */
+    @Override
+    public long deadlineNanos(Role role) {
+        if (role instanceof Looking looking && looking.isPreparing() && current != null && isOpen()) {
+            return Math.min(current.pollNanos, drift.deadlineNanos());
+        }
         return drift.deadlineNanos();
     }
 

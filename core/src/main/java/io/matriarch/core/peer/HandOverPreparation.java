@@ -1,11 +1,9 @@
 package io.matriarch.core.peer;
 
 import io.matriarch.core.port.LinkId;
-import io.matriarch.core.port.Now;
 import io.matriarch.core.zab.role.LinkOwner;
 import io.matriarch.core.zab.role.NextLeader;
 import io.matriarch.core.zab.role.ZabContext;
-import io.matriarch.core.zab.role.ZabRole;
 import io.matriarch.wire.ServerId;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>This is only an optimization. Any step that fails here is repeated during the transfer.
  */
-final class HandOverPreparation {
+final class HandOverPreparation implements Component {
     private final ZabContext zab;
     private final LearnerMasters masters;
 
@@ -33,8 +31,9 @@ final class HandOverPreparation {
     }
 
     /** Prepares for the leader that {@code role} announces, and notifies the role once when the preparation is complete. */
-    void prepareFor(ZabRole role) {
-        NextLeader announced = role.announced();
+    @Override
+    public void endStep(Role role) {
+        NextLeader announced = role.zabRole().announced();
         NextLeader present = next;
         boolean isWanted = announced != null && !zab.now().isAtOrAfter(announced.untilNanos());
         if (present != null && !(isWanted && present.equals(announced))) {
@@ -48,7 +47,7 @@ final class HandOverPreparation {
         }
         if (!isTold && (connector == null || connector.isConnected())) {
             isTold = true;
-            role.prepared(announced);
+            role.zabRole().prepared(announced);
         }
     }
 
@@ -123,13 +122,15 @@ final class HandOverPreparation {
         return learners != null;
     }
 
-    void timePassed(Now now) {
+    @Override
+    public void timePassed(Role role) {
         if (connector != null) {
-            connector.timePassed(now);
+            connector.timePassed(zab.now());
         }
     }
 
-    long deadlineNanos() {
+    @Override
+    public long deadlineNanos(Role role) {
         NextLeader present = next;
         if (present == null) {
             return Long.MAX_VALUE;

@@ -22,7 +22,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The checks that a server's history must pass before it counts in an election: damage, digests, its ensemble, and a lost disk. */
-final class IntegrityChecks {
+final class IntegrityChecks implements Component {
     private static final int WARNING_INTERVAL_MILLIS = 60_000;
 
     private final ZabContext zab;
@@ -37,10 +37,10 @@ final class IntegrityChecks {
     /** The last voter that reported users' data while this server had not joined a leader, and how far it reached; null once it serves. */
     private @Nullable String reportedData;
 
-    IntegrityChecks(ZabContext zab, Election election, Snapshots snapshots) {
+    IntegrityChecks(ZabContext zab, Election election, Snapshots snapshots, Shutdown shutdown) {
         this.zab = zab;
         this.guard = zab.guard();
-        this.repair = new PeerRepair(zab, guard::provenance);
+        this.repair = new PeerRepair(zab, shutdown);
         this.dispute = new DigestDispute(zab, election, snapshots);
     }
 
@@ -57,8 +57,13 @@ final class IntegrityChecks {
         guard.open();
     }
 
-    void stepped(boolean isServing) {
+    @Override
+    public void endStep(Role role) {
+        boolean isServing = role.zabRole().isServing();
         guard.stepped(isServing);
+        if (isServing) {
+            dispute.serves();
+        }
         if (isServing && reportedData != null) {
             if (zab.history().tree().isBare() && !zab.history().tree().hasEverHadZnodes()) {
                 zab.out()
@@ -123,6 +128,29 @@ final class IntegrityChecks {
      */
     Map<ServerId, Notification> unrepeatedVotes() {
         return guard.isUnjoined() ? new TreeMap<>(unrepeatedVotes) : Map.of();
+    }
+
+    /** Starts what must be settled before this server votes, and returns whether the vote must wait for it. */
+    boolean holdsVote() {
+        if (dispute.isOpen()) {
+            dispute.begin();
+        }
+        return dispute.isOpen() || zab.history().isReloading();
+    }
+
+    /** Handles a notification while this server is looking. Returns whether this server's own vote has changed as a result. */
+    boolean changesVote(ServerId from, Notification n) {
+        return !ignores(from) && !zab.history().isReloading() && dispute.heard(from, n);
+    }
+
+    /** Whether a notification that arrives before this server votes may be kept for the election. */
+    boolean mayKeepVoteOf(ServerId from) {
+        return !ignores(from) && !dispute.isOpen();
+    }
+
+    /** Whether an election must not count {@code n}, because of its sender's history or its candidate's. */
+    boolean excludes(ServerId from, Notification n) {
+        return ignores(from) || dispute.excludes(n);
     }
 
     /** The vote with which this server may start an election, given its vote for itself. */

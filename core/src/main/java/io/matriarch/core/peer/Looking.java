@@ -7,12 +7,10 @@ import io.matriarch.core.election.Vote;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.port.Now;
-import io.matriarch.core.zab.learner.IncomingCopy;
 import io.matriarch.core.zab.role.LinkOwner;
 import io.matriarch.core.zab.role.ZabContext;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
-import io.matriarch.wire.election.CopyMessage;
 import io.matriarch.wire.election.Notification;
 import io.matriarch.wire.election.PeerState;
 import java.util.List;
@@ -71,7 +69,7 @@ final class Looking implements Role {
         this.election = election;
         this.trigger = trigger;
         this.stage = new Delayed(zab.now().nanos());
-        this.copy = new CopyFetcher(zab);
+        this.copy = new CopyFetcher(zab, integrity, this);
         this.earlyLearners = new EarlyLearners(zab.out());
         this.earlyConnection = new EarlyConnection(zab, masters, before == null ? null : before.leader());
         this.earlyVotes =
@@ -92,13 +90,13 @@ final class Looking implements Role {
     }
 
     /** Votes once all writes are durable, because the vote claims the content of the log (ELECTION-6.5, item 12). */
-    private void begin() {
+    void begin() {
         if (stage instanceof Voting) {
             throw new IllegalStateException("server " + zab.self() + " votes again without withdrawing its vote");
         }
         stage = new Preparing();
         if (zab.history().lacksTree()) {
-            return; // reloaded() or installCopy() calls this method again
+            return; // a reload or a complete copy calls this method again
         }
         zab.gate().whenStored(this::vote);
     }
@@ -110,10 +108,7 @@ final class Looking implements Role {
             integrity.startOver();
             return; // reloaded() starts again
         }
-        if (integrity.dispute().isOpen()) {
-            integrity.dispute().begin();
-        }
-        if (integrity.dispute().isOpen() || zab.history().isReloading()) {
+        if (integrity.holdsVote()) {
             return;
         }
         if (zab.clientService().sessionRules().hasReadOnly() && zab.history().isTrusted()) {
@@ -179,9 +174,7 @@ final class Looking implements Role {
 
     @Override
     public Next endStep() {
-        if (zab.history().isReleased()) {
-            installCopy();
-        }
+        copy.replaceReleasedTree();
         if (!(stage instanceof Voting voting)) {
             return next;
         }
@@ -202,79 +195,54 @@ final class Looking implements Role {
             next = new Next.Become(
                     following, "joined server " + following.zabRole().learnerMaster());
         }
-        if (!mayChangeHistory()) {
-            copy.cancelPlan();
-        } else if (!installCopy()) {
-            copy.advance();
-        }
+        copy.advance();
         return next;
     }
 
-    /**
-     * Whether no election waits for this server's vote and no leader has its connection, so that neither would see its history change. A
-     * copy that has started continues otherwise too, because that election can fail.
-     */
-    private boolean mayChangeHistory() {
-        if (!(stage instanceof Voting voting)) {
-            return false;
-        }
-        Decision decision = voting.attempt.decision();
-        return decision == null
-                ? voting.ownVote.equals(Vote.OF_EMPTY_VOTER)
-                : copy.isFirstArrivingFrom(decision.leader());
+    /** The provisional copy that this server fetches while it may not vote. */
+    CopyFetcher copy() {
+        return copy;
     }
 
-    /** Installs the provisional copy if it is complete, and returns whether it was. */
-    private boolean installCopy() {
-        IncomingCopy complete = copy.takeComplete();
-        if (complete != null) {
-            restartVote("this server has copied another voter's data", () -> integrity.install(complete));
-        }
-        return complete != null;
+    /** Whether this server waits for its own history before it votes. */
+    boolean isPreparing() {
+        return stage instanceof Preparing;
     }
 
-    @Override
-    public void copyReceived(ServerId from, CopyMessage response) {
-        copy.received(from, response);
-        if (copy.lacksRoom() && mayChangeHistory()) {
-            withdraw("this server makes room for a newer copy");
-            zab.history().release(zab.now());
-        } else if (copy.lacksRoom()) {
-            copy.abandon();
-        }
+    /** Whether this server takes part in an undecided election without a vote that counts. */
+    boolean isAbstaining() {
+        return stage instanceof Voting voting
+                && voting.attempt.decision() == null
+                && voting.ownVote.equals(Vote.OF_EMPTY_VOTER);
     }
 
-    @Override
-    public void snapshotPieceWritten(long snapshotId) {
-        copy.pieceWritten(snapshotId);
-    }
-
-    @Override
-    public void electionLinkDown(ServerId peer) {
-        copy.electionLinkDown(peer);
+    /** The server that the election has chosen for now; null if there is none. */
+    @Nullable
+    ServerId chosenLeader() {
+        Decision decision = stage instanceof Voting voting ? voting.attempt.decision() : null;
+        return decision == null ? null : decision.leader();
     }
 
     @Override
     public void notified(Now now, ServerId from, Notification n) {
         earlyVotes.remove(from); // superseded, also if this notification starts the attempt
-        boolean isForeign = integrity.ignores(from);
-        if (isForeign && integrity.isOutvoted()) {
+        if (integrity.ignores(from) && integrity.isOutvoted()) {
             readOnlyNanos = Long.MAX_VALUE;
             zab.clientService().endReadOnly("this server has the data of another ensemble");
         }
         if (stage instanceof Delayed) {
             return;
         }
-        if (!isForeign && !zab.history().isReloading() && integrity.dispute().heard(from, n)) {
+        if (integrity.changesVote(from, n)) {
             withdraw("the digest dispute is decided");
             begin();
         }
         if (stage instanceof Preparing) {
-            if (!isForeign && !integrity.dispute().isOpen()) {
+            if (integrity.mayKeepVoteOf(from)) {
                 earlyVotes.add(now, from, n);
             }
         } else if (next == Next.STAY) {
-            if (isForeign || integrity.dispute().excludes(n)) {
+            if (integrity.excludes(from, n)) {
                 deliver(attempt -> attempt.ignored(now, from));
             } else {
                 adoptConfiguration(from, n);
@@ -303,7 +271,7 @@ final class Looking implements Role {
     }
 
     /** Withdraws the vote, runs {@code change}, and votes again. */
-    private void restartVote(String reason, Runnable change) {
+    void restartVote(String reason, Runnable change) {
         withdraw(reason);
         change.run();
         begin();
@@ -317,14 +285,8 @@ final class Looking implements Role {
         return attempt;
     }
 
-    /** Reloads the history after the log was repaired. The election then restarts with that history. */
-    void repaired() {
-        withdraw("the log is repaired");
-        zab.history().reload(zab.out());
-    }
-
     /** Ends the current attempt, because this server's own vote is about to change. */
-    private void withdraw(String reason) {
+    void withdraw(String reason) {
         zab.gate().forgetPromises();
         zab.clientService().endReadOnly(reason);
         readOnlyNanos = Long.MAX_VALUE;
@@ -375,9 +337,6 @@ final class Looking implements Role {
         if (stage instanceof Delayed delayed && now.isAtOrAfter(delayed.untilNanos)) {
             begin();
         }
-        if (integrity.dispute().timePassed(now)) {
-            begin();
-        }
         copy.timePassed(now);
         deliver(attempt -> runTimers(now, attempt));
     }
@@ -407,9 +366,7 @@ final class Looking implements Role {
         }
         LeaderConnector current = connector;
         long own = current == null ? earlyConnection.deadlineNanos() : current.deadlineNanos();
-        long electionNanos = stage instanceof Voting voting
-                ? voting.attempt.deadlineNanos()
-                : integrity.dispute().deadlineNanos();
+        long electionNanos = stage instanceof Voting voting ? voting.attempt.deadlineNanos() : Long.MAX_VALUE;
         return Math.min(Math.min(own, readOnlyNanos), Math.min(electionNanos, copy.deadlineNanos()));
     }
 

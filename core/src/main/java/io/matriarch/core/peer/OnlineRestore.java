@@ -49,7 +49,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Once the installation has started, the outcome is known only when this server serves again. The marker in the tree that it then serves
  * decides, whichever server leads. Success is reported when clients can create sessions again, or at the deadline for the outcome.
  */
-final class OnlineRestore {
+final class OnlineRestore implements Component {
     /** The outcome is reported as unknown after this long without a leader, or after {@code initLimit} if that is longer. */
     private static final int MIN_LEADERLESS_MILLIS = 10_000;
     /** The outcome is also reported as unknown this long after the installation started, however often the role changes. */
@@ -183,7 +183,12 @@ final class OnlineRestore {
     }
 
     /** Advances the restore as far as possible. Called in each step, before any role change. */
-    void advance(ZabRole role) {
+    @Override
+    public void endStep(Role current) {
+        advance(current.zabRole());
+    }
+
+    private void advance(ZabRole role) {
         reportIfOverdue(role);
         if (installing != null) {
             replaceIfDue(installing, role);
@@ -227,7 +232,7 @@ final class OnlineRestore {
             leaderlessDeadlineNanos =
                     now.plusMillis(Math.max(MIN_LEADERLESS_MILLIS, zab.limits().initMillis()));
         }
-        if (!now.isAtOrAfter(deadlineNanos())) {
+        if (!now.isAtOrAfter(Math.min(outcomeDeadlineNanos, leaderlessDeadlineNanos))) {
             return;
         }
         if (adopted != null) {
@@ -239,7 +244,8 @@ final class OnlineRestore {
     }
 
     /** When the outcome is to be reported as unknown; Long.MAX_VALUE if no report is pending. */
-    long deadlineNanos() {
+    @Override
+    public long deadlineNanos(Role role) {
         return Math.min(outcomeDeadlineNanos, leaderlessDeadlineNanos);
     }
 

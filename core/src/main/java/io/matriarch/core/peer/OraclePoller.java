@@ -1,28 +1,25 @@
 package io.matriarch.core.peer;
 
 import io.matriarch.core.port.Effect;
-import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.port.Now;
 import io.matriarch.core.quorum.Oracle;
-import io.matriarch.core.quorum.QuorumVerifier;
+import io.matriarch.core.zab.role.ZabContext;
 
 /** Polls the oracle, if one is configured, while this server may be the only one running. */
-final class OraclePoller {
+final class OraclePoller implements Component {
     /** The polling interval. It bounds how long a lone leader continues after the oracle's answer changes to no. */
     private static final int ASK_MILLIS = 100;
 
+    private final ZabContext zab;
     private final boolean hasOracle;
     private final Oracle oracle;
-    private final QuorumVerifier verifier;
-    private final EffectSink out;
     private boolean isAsked;
     private long nextNanos = Long.MIN_VALUE;
 
-    OraclePoller(boolean hasOracle, Oracle oracle, QuorumVerifier verifier, EffectSink out) {
+    OraclePoller(ZabContext zab, boolean hasOracle, Oracle oracle) {
+        this.zab = zab;
         this.hasOracle = hasOracle;
         this.oracle = oracle;
-        this.verifier = verifier;
-        this.out = out;
     }
 
     /** Called when a role starts. */
@@ -30,15 +27,15 @@ final class OraclePoller {
         oracle.setNeeded(isAlone);
     }
 
-    /** Called at the end of each step. */
-    void stepped(Now now, Role role) {
+    @Override
+    public void endStep(Role role) {
         if (!hasOracle) {
             return;
         }
         oracle.setNeeded(role.isAlone());
-        if (isWanted() && !isAsked && (oracle.isSilent() || now.isAtOrAfter(nextNanos))) {
+        if (isWanted() && !isAsked && (oracle.isSilent() || zab.now().isAtOrAfter(nextNanos))) {
             isAsked = true;
-            out.emit(new Effect.AskOracle());
+            zab.out().emit(new Effect.AskOracle());
         }
     }
 
@@ -48,12 +45,13 @@ final class OraclePoller {
         oracle.recordResponse(isYes);
     }
 
-    long deadlineNanos() {
+    @Override
+    public long deadlineNanos(Role role) {
         return isWanted() && !isAsked ? nextNanos : Long.MAX_VALUE;
     }
 
     /** Whether the oracle must be polled. It matters only with exactly two voters. */
     private boolean isWanted() {
-        return hasOracle && oracle.isNeeded() && verifier.voters().size() == 2;
+        return hasOracle && oracle.isNeeded() && zab.verifier().voters().size() == 2;
     }
 }

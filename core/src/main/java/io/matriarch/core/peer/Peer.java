@@ -8,7 +8,6 @@ import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
-import io.matriarch.core.port.LogLimiter;
 import io.matriarch.core.port.Now;
 import io.matriarch.core.port.Recovered;
 import io.matriarch.core.port.RequestSize;
@@ -45,7 +44,8 @@ import org.jspecify.annotations.Nullable;
  * start in order. The same recovered state, seed, times and events produce byte-identical effects. The core has no sockets, files, clocks,
  * threads or unseeded randomness.
  *
- * <p>The current role handles each event. All role transitions go through {@link RoleChanges}.
+ * <p>The current role handles each event. All role transitions go through {@link RoleChanges}. Timers and the work at the end of a step
+ * belong to a {@link Component}.
  */
 public final class Peer {
     private final boolean isStandalone;
@@ -66,14 +66,10 @@ public final class Peer {
     private final OraclePoller oracle;
     private final IntegrityChecks integrity;
     private final CopySender copies;
+    private final Shutdown shutdown;
+    private final List<Component> components;
 
     private boolean isStarted;
-    private boolean isHalted;
-    /** Whether a stop was requested and the server is transferring leadership first. */
-    private boolean isStopping;
-
-    /** Non-null from a request to stop until the server starts to act on it. */
-    private @Nullable StopDelay stopDelay;
 
     /**
      * Creates a peer, which starts looking for a leader in its first step.
@@ -87,7 +83,6 @@ public final class Peer {
         Random root = new Random(seed);
         Oracle oracleAnswer = new Oracle();
         Membership membership = config.membership(oracleAnswer);
-        oracle = new OraclePoller(config.hasOracle, oracleAnswer, membership.active(), out);
         DurabilityGate gate = new DurabilityGate(out);
         epochs = new Epochs(gate, recovered.acceptedEpoch(), recovered.currentEpoch());
         FoundingWait.extend(recovered, config.clients().maxSessionTimeoutMillis());
@@ -118,10 +113,48 @@ public final class Peer {
         restoration = new OnlineRestore(zab, snapshots);
         LearnerMasters masters = new LearnerMasters(zab.membership(), zab.observers(), new Random(root.nextLong()));
         preparation = new HandOverPreparation(zab, masters);
-        integrity = new IntegrityChecks(zab, election, snapshots);
+        oracle = new OraclePoller(zab, config.hasOracle, oracleAnswer);
         copies = new CopySender(zab);
-        roles = new RoleChanges(zab, election, masters, integrity, preparation, oracle);
+        shutdown = new Shutdown(zab, copies, this::role);
+        integrity = new IntegrityChecks(zab, election, snapshots, shutdown);
+        roles = new RoleChanges(zab, election, masters, integrity, preparation, oracle, shutdown);
+        components = components();
         zab.history().showConfig(zab.now());
+    }
+
+    /** All timers and all work at the end of a step, in the order in which they act. */
+    private List<Component> components() {
+        return List.of(
+                // These can end the current role, or change what it requests.
+                Component.timer(zab.promise()::advance, zab.promise()::deadlineNanos),
+                integrity.dispute(),
+                new RoleTimers(zab),
+                integrity.repair(),
+                shutdown,
+                preparation,
+                restoration,
+                Component.atEndOfStep(role -> role.zabRole().setSnapshotBehind(snapshots.limitMemory())),
+                roles,
+                // These see the role with which the step ends.
+                copies,
+                oracle,
+                integrity,
+                Component.atEndOfStep(this::snapshotIfServing),
+                Component.timer(() -> clientService.tick(zab.now()), clientService::deadlineNanos),
+                new Housekeeping(zab));
+    }
+
+    private void snapshotIfServing(Role role) {
+        if (role.zabRole().isServing()) {
+            if (!restoration.isInstalling()) {
+                snapshots.beginIfDue();
+            }
+            restoration.served();
+        }
+    }
+
+    private Role role() {
+        return roles.role();
     }
 
     /**
@@ -132,7 +165,7 @@ public final class Peer {
      */
     public List<Effect> step(Now instant, Event event) {
         effects.clear();
-        if (isHalted) {
+        if (shutdown.isHalted()) {
             return effectsView;
         }
         zab.clock().set(instant);
@@ -162,56 +195,19 @@ public final class Peer {
     }
 
     private void finishStep() {
-        if (!isHalted && history.damage() != null && roles.role() instanceof Looking) {
-            String hopeless = integrity.repair().timePassed(zab.now());
-            if (hopeless != null) {
-                isHalted = true;
-                out.emit(new Effect.Halt(hopeless, false, true));
-            }
+        for (int i = 0; i < components.size() && !shutdown.isHalted(); i++) {
+            components.get(i).endStep(role());
         }
-        if (!isHalted && stopDelay != null && stopDelay.isOver(roles.role().zabRole())) {
-            transferAndStop();
-        }
-        if (!isHalted) {
-            preparation.prepareFor(roles.role().zabRole());
-            restoration.advance(roles.role().zabRole());
-            roles.role().zabRole().setSnapshotBehind(snapshots.limitMemory());
-            if (!roles.settle(isStopping)) {
-                stop();
-            }
-        }
-        copies.limitMemory();
-        oracle.stepped(zab.now(), roles.role());
-        if (!isHalted) {
-            integrity.stepped(roles.role().zabRole().isServing());
-        }
-        if (roles.role().zabRole().isServing()) {
-            if (!restoration.isInstalling()) {
-                snapshots.beginIfDue();
-            }
-            restoration.served();
-            integrity.dispute().serves();
-        }
-        history.memory().ledger().tick(zab.now());
-        history.memory().check(history.tree().heapBytes(), out);
         checkInvariants();
     }
 
     /** The time, on the {@link Now#nanos} clock, at which the host must next deliver TimePassed. */
     public long deadlineNanos() {
-        Role role = roles.role();
-        long roleDeadline = Math.min(role.deadlineNanos(), role.zabRole().deadlineNanos());
-        if (role instanceof Looking) {
-            roleDeadline = Math.min(roleDeadline, integrity.repair().deadlineNanos());
+        long deadlineNanos = Long.MAX_VALUE;
+        for (int i = 0; i < components.size(); i++) {
+            deadlineNanos = Math.min(deadlineNanos, components.get(i).deadlineNanos(role()));
         }
-        roleDeadline = Math.min(roleDeadline, integrity.dispute().driftDeadlineNanos());
-        roleDeadline = Math.min(roleDeadline, zab.promise().deadlineNanos());
-        if (stopDelay != null) {
-            roleDeadline = Math.min(roleDeadline, stopDelay.deadlineNanos());
-        }
-        long ownDeadline =
-                Math.min(Math.min(oracle.deadlineNanos(), preparation.deadlineNanos()), restoration.deadlineNanos());
-        return Math.min(Math.min(roleDeadline, clientService.deadlineNanos()), ownDeadline);
+        return deadlineNanos;
     }
 
     /** The live tree. It may only be read, and only between steps. */
@@ -336,39 +332,8 @@ public final class Peer {
         }
     }
 
-    private void transferAndStop() {
-        stopDelay = null;
-        isStopping = true;
-        roles.role().zabRole().transfer(null, true, (isDone, text) -> {
-            if (!isDone) {
-                stop();
-            }
-        });
-    }
-
-    private void stop() {
-        if (!isHalted) {
-            roles.role().leave("this server stops");
-            halt("asked to stop", true);
-        }
-    }
-
-    private LogLimiter logLimiter() {
-        return history.memory().overload().limiter();
-    }
-
-    private void halt(String reason, boolean isClean) {
-        logLimiter().flush(zab.now().wallMillis(), out::trace);
-        isHalted = true;
-        out.emit(new Effect.Halt(reason, isClean));
-    }
-
     /** Routes each kind of event to its handler. */
     private final class Dispatch implements Event.Handler {
-        private Role role() {
-            return roles.role();
-        }
-
         /** The handler of a quorum connection. */
         private LinkOwner ownerOf(LinkId link) {
             LinkOwner prepared = preparation.ownerOf(link);
@@ -377,13 +342,8 @@ public final class Peer {
 
         @Override
         public void on(Event.TimePassed event) {
-            zab.promise().advance();
-            role().zabRole().timePassed(zab.now());
-            role().timePassed(zab.now());
-            preparation.timePassed(zab.now());
-            clientService.tick(zab.now());
-            if (logLimiter().hasSuppressed()) {
-                logLimiter().tick(zab.now().wallMillis(), out::trace);
+            for (int i = 0; i < components.size(); i++) {
+                components.get(i).timePassed(role());
             }
         }
 
@@ -415,7 +375,9 @@ public final class Peer {
             // A lost connection does not show that the peer is down. Only a refused reconnect does.
             integrity.forget(event.peer());
             copies.end(event.peer());
-            role().electionLinkDown(event.peer());
+            if (role() instanceof Looking looking) {
+                looking.copy().electionLinkDown(event.peer());
+            }
             roles.reconsiderVote();
         }
 
@@ -515,7 +477,9 @@ public final class Peer {
             snapshots.pieceWritten(event.snapshotId());
             restoration.pieceWritten(event.snapshotId());
             role().zabRole().snapshotPieceWritten(event.snapshotId());
-            role().snapshotPieceWritten(event.snapshotId());
+            if (role() instanceof Looking looking) {
+                looking.copy().pieceWritten(event.snapshotId());
+            }
         }
 
         @Override
@@ -545,17 +509,17 @@ public final class Peer {
             if (event instanceof Event.RepairReceived received && received.message() instanceof CopyMessage message) {
                 if (message instanceof CopyMessage.Request request) {
                     copies.requested(received.from(), request);
-                } else {
-                    role().copyReceived(received.from(), message);
+                } else if (role() instanceof Looking looking) {
+                    looking.copy().received(received.from(), message);
                 }
-            } else if (integrity.repair().take(event, role() instanceof Looking) && role() instanceof Looking looking) {
-                looking.repaired();
+            } else {
+                integrity.repair().take(event, role());
             }
         }
 
         @Override
         public void on(Event.StorageFailed event) {
-            halt(event.what(), false);
+            shutdown.halt(new Effect.Halt(event.what(), false));
         }
 
         @Override
@@ -585,11 +549,7 @@ public final class Peer {
 
         @Override
         public void on(Event.StopRequested event) {
-            if (isStopping || stopDelay != null) {
-                stop();
-            } else {
-                stopDelay = new StopDelay(zab, copies);
-            }
+            shutdown.requested();
         }
     }
 }

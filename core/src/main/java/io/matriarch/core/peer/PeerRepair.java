@@ -7,7 +7,6 @@ import io.matriarch.core.port.Now;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.zab.log.History;
 import io.matriarch.core.zab.role.ZabContext;
-import io.matriarch.wire.Provenance;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.Notification;
@@ -16,15 +15,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Repairs a damaged log with records from peers before the election, and serves records to damaged peers (DISK-12).
  *
  * <p>Only servers that are looking take part. If a leader exists, the damaged server joins it and receives a snapshot instead.
  */
-final class PeerRepair {
+final class PeerRepair implements Component {
     private static final int RETRY_MILLIS = 1_000;
     private static final int WARN_MILLIS = 60_000;
 
@@ -33,7 +30,7 @@ final class PeerRepair {
 
     private final ZabContext zab;
     private final History history;
-    private final Supplier<Provenance> provenance;
+    private final Shutdown shutdown;
 
     /** The last notification from each member. */
     private final Map<ServerId, Notification> heard = new TreeMap<>();
@@ -52,8 +49,8 @@ final class PeerRepair {
     private long warnNanos;
     private long giveUpNanos = Long.MAX_VALUE;
 
-    PeerRepair(ZabContext zab, Supplier<Provenance> provenance) {
-        this.provenance = provenance;
+    PeerRepair(ZabContext zab, Shutdown shutdown) {
+        this.shutdown = shutdown;
         this.zab = zab;
         this.history = zab.history();
         this.retryNanos = zab.now().nanos();
@@ -78,8 +75,8 @@ final class PeerRepair {
         }
     }
 
-    /** Handles a repair event. Returns whether the log is now complete, in which case the history must be reloaded. */
-    boolean take(Event.OfRepair event, boolean isLooking) {
+    /** Handles a repair event. Once the log is complete, the history is reloaded, and the election restarts with it. */
+    void take(Event.OfRepair event, Role role) {
         if (event instanceof Event.RepairRead read) {
             served.remove(read.peer());
             if (canExchange(read.peer()) && !unconfirmed.contains(read.peer())) {
@@ -87,11 +84,15 @@ final class PeerRepair {
             }
         } else if (event instanceof Event.RepairApplied applied) {
             applying--;
-            return isActive() && applied(applied) && isLooking;
-        } else if (event instanceof Event.RepairReceived received && isLooking && canExchange(received.from())) {
+            if (isActive() && applied(applied) && role instanceof Looking looking) {
+                looking.withdraw("the log is repaired");
+                history.reload(zab.out());
+            }
+        } else if (event instanceof Event.RepairReceived received
+                && role instanceof Looking
+                && canExchange(received.from())) {
             received(received.from(), received.message());
         }
-        return false;
     }
 
     private void received(ServerId from, RepairMessage message) {
@@ -126,12 +127,13 @@ final class PeerRepair {
         return remaining == null;
     }
 
-    /** Sends requests while this server is looking. Returns why the server must stop; null while a repair is possible. */
-    @Nullable
-    String timePassed(Now now) {
+    /** Sends requests while this server is looking, and halts it if no repair is possible. */
+    @Override
+    public void endStep(Role role) {
+        Now now = zab.now();
         Damage damage = history.damage();
-        if (damage == null || !isActive() || !now.isAtOrAfter(retryNanos)) {
-            return null;
+        if (damage == null || !isActive() || !(role instanceof Looking) || !now.isAtOrAfter(retryNanos)) {
+            return;
         }
         retryNanos = now.plusMillis(RETRY_MILLIS);
         if (now.isAtOrAfter(warnNanos)) {
@@ -149,14 +151,16 @@ final class PeerRepair {
             }
         }
         giveUpNanos = isHopeless(damage) ? Math.min(giveUpNanos, now.plusMillis(GRACE_MILLIS)) : Long.MAX_VALUE;
-        return now.isAtOrAfter(giveUpNanos)
-                ? damage.description() + ". No other server can supply it, and the undamaged voters are not a quorum. "
-                        + damage.advice()
-                : null;
+        if (now.isAtOrAfter(giveUpNanos)) {
+            String reason = damage.description()
+                    + ". No other server can supply it, and the undamaged voters are not a quorum. " + damage.advice();
+            shutdown.halt(new Effect.Halt(reason, false, true));
+        }
     }
 
-    long deadlineNanos() {
-        return isActive() ? retryNanos : Long.MAX_VALUE;
+    @Override
+    public long deadlineNanos(Role role) {
+        return role instanceof Looking && isActive() ? retryNanos : Long.MAX_VALUE;
     }
 
     /** Whether every voter has responded, no member can help, and the undamaged voters cannot elect a leader. */
@@ -191,6 +195,8 @@ final class PeerRepair {
     /** Whether the peer understands repair messages. Equal zxids mean equal transactions only within one ensemble. */
     private boolean canExchange(ServerId peer) {
         Notification n = heard.get(peer);
-        return n != null && n.claim() != null && !n.claim().provenance().conflictsWith(provenance.get());
+        return n != null
+                && n.claim() != null
+                && !n.claim().provenance().conflictsWith(zab.guard().provenance());
     }
 }

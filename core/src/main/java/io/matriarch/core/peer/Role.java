@@ -6,7 +6,6 @@ import io.matriarch.core.port.Now;
 import io.matriarch.core.zab.role.LinkOwner;
 import io.matriarch.core.zab.role.ZabRole;
 import io.matriarch.wire.ServerId;
-import io.matriarch.wire.election.CopyMessage;
 import io.matriarch.wire.election.Notification;
 import io.matriarch.wire.election.PeerState;
 import org.jspecify.annotations.Nullable;
@@ -50,13 +49,6 @@ sealed interface Role permits Looking, DesignatedLeader, Following, Leading {
     }
 
     default void electionLinkUp(ServerId peer) {}
-
-    default void electionLinkDown(ServerId peer) {}
-
-    /** Handles a response to this server's request for a provisional copy. */
-    default void copyReceived(ServerId from, CopyMessage response) {}
-
-    default void snapshotPieceWritten(long snapshotId) {}
 
     default void refused(Now now, ServerId peer) {}
 

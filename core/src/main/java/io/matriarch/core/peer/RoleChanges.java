@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>When Following or Leading ends, the server enters DesignatedLeader if the last leader named a successor, and Looking otherwise.
  */
-final class RoleChanges {
+final class RoleChanges implements Component {
     private static final int MOST_IN_A_STEP = 100;
 
     private final ZabContext zab;
@@ -28,6 +28,7 @@ final class RoleChanges {
     private final IntegrityChecks integrity;
     private final HandOverPreparation preparation;
     private final OraclePoller oracle;
+    private final Shutdown shutdown;
     private Role role;
 
     /** The initial role is Looking, which is entered when {@link #start} is called. */
@@ -37,13 +38,15 @@ final class RoleChanges {
             LearnerMasters masters,
             IntegrityChecks integrity,
             HandOverPreparation preparation,
-            OraclePoller oracle) {
+            OraclePoller oracle,
+            Shutdown shutdown) {
         this.zab = zab;
         this.election = election;
         this.masters = masters;
         this.integrity = integrity;
         this.preparation = preparation;
         this.oracle = oracle;
+        this.shutdown = shutdown;
         this.role = looking("start", 0, null);
     }
 
@@ -65,22 +68,19 @@ final class RoleChanges {
         }
     }
 
-    /**
-     * Performs transitions until the current role requests none.
-     *
-     * @param isStopping whether the server is stopping, so that no new role may start
-     * @return false if the role has ended and the server must stop
-     */
-    boolean settle(boolean isStopping) {
+    /** Performs transitions until the current role requests none. A server that is stopping starts no new role. */
+    @Override
+    public void endStep(Role initial) {
         for (int changes = 0; changes <= MOST_IN_A_STEP; changes++) {
             Role.Next next = integrity.dispute().next(role);
             if (next instanceof Role.Next.Stay) {
                 if (role.zabRole().isServing()) {
                     requireAbleToServe(zab);
                 }
-                return true;
-            } else if (isStopping) {
-                return false;
+                return;
+            } else if (shutdown.isTransferring()) {
+                shutdown.stop();
+                return;
             } else if (next instanceof Role.Next.Look look) {
                 Following before = role instanceof Following following ? following : null;
                 become(looking(look.reason(), masters.electionDelayMillis(), before), look.reason());
