@@ -15,13 +15,10 @@ public record MemoryBudget(long heapBytes, long treeLimitBytes) {
     /** For a host that does not know its heap size. */
     public static final MemoryBudget UNLIMITED = new MemoryBudget(NO_LIMIT, NO_LIMIT);
 
-    private static final long MAX_BUFFER_BYTES = 64L << 20;
-
     /** The live heap of an idle server. */
     static final long BASE_BYTES = 9L << 20;
 
     private static final int HEAP_BYTES_PER_SESSION = 4096;
-    private static final int HEAP_BYTES_PER_HANDSHAKE = 512 << 10;
 
     /** Rejects sizes that are not positive. */
     public MemoryBudget {
@@ -66,106 +63,6 @@ public record MemoryBudget(long heapBytes, long treeLimitBytes) {
     /** Whether the heap size is known. */
     public boolean isBounded() {
         return heapBytes != NO_LIMIT;
-    }
-
-    /**
-     * A fixed share of earlier releases.
-     *
-     * @deprecated the server takes this limit from its {@link HeapLedger}
-     */
-    @Deprecated
-    public long catchUpBytes() {
-        return isBounded() ? heapBytes / 12 : MAX_BUFFER_BYTES;
-    }
-
-    /**
-     * A fixed share of earlier releases.
-     *
-     * @deprecated the server takes this limit from its {@link HeapLedger}
-     */
-    @Deprecated
-    public long transactionBufferBytes() {
-        return Math.min(MAX_BUFFER_BYTES, heapBytes / 12);
-    }
-
-    /**
-     * A fixed share of earlier releases.
-     *
-     * @deprecated the server takes this limit from its {@link HeapLedger}
-     */
-    @Deprecated
-    public long proposalBytes() {
-        return heapBytes / 4;
-    }
-
-    /**
-     * A fixed share of earlier releases.
-     *
-     * @deprecated the server takes this limit from its {@link HeapLedger}
-     */
-    @Deprecated
-    public long peerBacklogBytes() {
-        return heapBytes / 5;
-    }
-
-    /**
-     * A fixed share of earlier releases.
-     *
-     * @deprecated the server takes this limit from its {@link HeapLedger}
-     */
-    @Deprecated
-    public long requestBytes() {
-        return heapBytes / 32;
-    }
-
-    /**
-     * A fixed share of earlier releases.
-     *
-     * @deprecated the server takes this limit from its {@link HeapLedger}
-     */
-    @Deprecated
-    public long clientStateBytes(long treeBytes) {
-        return heapBytes / 10 + Math.max(0, heapBytes / 100 * 33 - treeBytes);
-    }
-
-    /**
-     * A fixed share of earlier releases.
-     *
-     * @deprecated the server takes this limit from its {@link HeapLedger}
-     */
-    @Deprecated
-    public long listingBytes() {
-        return heapBytes / 16;
-    }
-
-    /**
-     * A fixed share of earlier releases.
-     *
-     * @deprecated the server takes this limit from its {@link HeapLedger}
-     */
-    @Deprecated
-    public long stalledResponseBytes() {
-        return heapBytes / 6;
-    }
-
-    /**
-     * A fixed share of earlier releases.
-     *
-     * @deprecated the server takes this limit from its {@link HeapLedger}
-     */
-    @Deprecated
-    public long connectionBytes() {
-        return heapBytes / 4;
-    }
-
-    /**
-     * A fixed share of earlier releases.
-     *
-     * @deprecated the server takes this limit from its {@link HeapLedger}
-     */
-    @Deprecated
-    public int maxTlsHandshakes() {
-        return (int) Math.min(Integer.MAX_VALUE, Math.max(1, heapBytes / HEAP_BYTES_PER_HANDSHAKE));
     }
 
     /** The limit of the sessions that a leader grants. */

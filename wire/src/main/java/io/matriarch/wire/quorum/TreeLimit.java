@@ -15,12 +15,12 @@ import org.jspecify.annotations.Nullable;
  * serverid long | limitBytes long | optional: usableBytes long
  * </pre>
  *
- * @param sid the sender; an observer master of an earlier release forwards the packets of its observers
+ * @param sid the sender
  * @param limitBytes the limit on the tree's estimated heap use, at least 1; Long.MAX_VALUE for none
  * @param usableBytes the sender's usable heap, which no tree can exceed; Long.MAX_VALUE if it is unknown
  */
 public record TreeLimit(ServerId sid, long limitBytes, long usableBytes) {
-    /** A limit without the size of the heap, as earlier releases send it. */
+    /** A limit without the size of the heap, as in the response of a leader. */
     public TreeLimit(ServerId sid, long limitBytes) {
         this(sid, limitBytes, Long.MAX_VALUE);
     }

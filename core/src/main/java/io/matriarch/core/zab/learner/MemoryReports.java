@@ -9,8 +9,6 @@ import io.matriarch.wire.quorum.TreeLimit;
 
 /** Reports changes of a serving learner's tree limit, and whether its snapshot is behind, to the leader. */
 final class MemoryReports {
-    /** A leader of an earlier release ignores a SLOWDOWN that is not repeated. */
-    private static final int REPEAT_MILLIS = 250;
     /** A change of the tree limit is reported when it exceeds the limit divided by this number. */
     private static final int LIMIT_STEPS = 256;
 
@@ -18,7 +16,6 @@ final class MemoryReports {
     private final LinkId link;
     private long limitBytes;
     private boolean wasBehind;
-    private long repeatNanos;
 
     MemoryReports(ZabContext zab, LinkId link) {
         this.zab = zab;
@@ -44,9 +41,8 @@ final class MemoryReports {
     }
 
     void report(boolean isBehind) {
-        if (isBehind != wasBehind || (isBehind && zab.now().isAtOrAfter(repeatNanos))) {
+        if (isBehind != wasBehind) {
             wasBehind = isBehind;
-            repeatNanos = zab.now().plusMillis(REPEAT_MILLIS);
             zab.packets().send(link, PacketType.SLOWDOWN, isBehind ? 1 : 0, null);
         }
     }
