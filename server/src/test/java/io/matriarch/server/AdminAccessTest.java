@@ -2,6 +2,7 @@ package io.matriarch.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.harness.client.RawSession;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.admin.JsonValue;
 import io.matriarch.server.config.KeyStoreFile;
@@ -61,7 +62,7 @@ class AdminAccessTest {
 
     private final HttpClient http = HttpClient.newHttpClient();
     private final BlockingFileSystem disk = new BlockingFileSystem();
-    private final List<BlockingClient> clients = new ArrayList<>();
+    private final List<RawSession> clients = new ArrayList<>();
     private MatriarchServer server;
     private @Nullable String forwardedFor;
     private int intervalMillis;
@@ -90,7 +91,7 @@ class AdminAccessTest {
     @AfterEach
     void stop() throws Exception {
         disk.letGo();
-        for (BlockingClient client : clients) {
+        for (RawSession client : clients) {
             client.close();
         }
         server.kill();
@@ -109,10 +110,10 @@ class AdminAccessTest {
         return new Acl(permissions, Id.ANYONE);
     }
 
-    private BlockingClient connect(String user) throws Exception {
-        BlockingClient client = new BlockingClient(server.clientPort(), 30_000);
+    private RawSession connect(String user) throws Exception {
+        RawSession client = RawSession.open(server.clientPort(), 30_000);
         clients.add(client);
-        client.ask(new Request.Auth(0, "digest", Bytes.utf8(user + ":secret")));
+        client.call(new Request.Auth(0, "digest", Bytes.utf8(user + ":secret")));
         return client;
     }
 
@@ -155,8 +156,8 @@ class AdminAccessTest {
     void aRestrictedZnodeReservesSnapshotAndRestoreForAdministrators() throws Exception {
         start();
         byte[] empty = backup();
-        BlockingClient owner = connect("owner");
-        owner.ask(create("/private", 0, owner(Permission.ALL)));
+        RawSession owner = connect("owner");
+        owner.call(create("/private", 0, owner(Permission.ALL)));
         HttpResponse<String> refused = get("snapshot", STRANGER);
         assertThat(refused.statusCode()).isEqualTo(403);
         assertThat(refused.body()).contains("superDigest", "admin.enforceClientAccess");
@@ -164,9 +165,9 @@ class AdminAccessTest {
                 .containsOnly(403);
         assertThat(get("snapshot", SUPER).body()).contains("confidential");
 
-        owner.ask(new Request.SetAcl("/", List.of(world(Permission.ALL), owner(Permission.READ)), -1));
+        owner.call(new Request.SetAcl("/", List.of(world(Permission.ALL), owner(Permission.READ)), -1));
         assertThat(status("snapshot", OWNER)).isEqualTo(403);
-        owner.ask(new Request.SetAcl("/", List.of(world(Permission.ALL), owner(Permission.ALL)), -1));
+        owner.call(new Request.SetAcl("/", List.of(world(Permission.ALL), owner(Permission.ALL)), -1));
         assertThat(status("snapshot", STRANGER)).isEqualTo(403);
         assertThat(status("snapshot", OWNER)).isEqualTo(200);
         assertThat(restore(empty, OWNER)).isEqualTo(200);
@@ -176,19 +177,19 @@ class AdminAccessTest {
     void aClientThatNamesItselfInTheRootsAclGainsNoOtherZnode() throws Exception {
         start();
         byte[] empty = backup();
-        BlockingClient other = connect("other");
-        other.ask(create("/private", EPHEMERAL, new Acl(Permission.ALL, digest("other"))));
-        connect("owner").ask(new Request.SetAcl("/", List.of(world(Permission.READ), owner(Permission.ALL)), -1));
+        RawSession other = connect("other");
+        other.call(create("/private", EPHEMERAL, new Acl(Permission.ALL, digest("other"))));
+        connect("owner").call(new Request.SetAcl("/", List.of(world(Permission.READ), owner(Permission.ALL)), -1));
 
         assertThat(get("snapshot", OWNER).body()).contains("superDigest").doesNotContain("confidential");
         assertThat(get("dump", OWNER).body()).contains("hidden_entries").doesNotContain("/private");
         assertThat(restore(empty, OWNER)).isEqualTo(403);
 
-        other.ask(new Request.SetAcl(
+        other.call(new Request.SetAcl(
                 "/private", List.of(new Acl(Permission.ALL, digest("other")), owner(Permission.READ)), -1));
         assertThat(get("dump", OWNER).body()).contains("/private");
         assertThat(status("snapshot", OWNER)).as("the ACL hides a hash").isEqualTo(403);
-        other.ask(new Request.SetAcl("/private", List.of(owner(Permission.READ | Permission.ADMIN)), -1));
+        other.call(new Request.SetAcl("/private", List.of(owner(Permission.READ | Permission.ADMIN)), -1));
         assertThat(get("snapshot", OWNER).body()).contains("confidential");
         assertThat(restore(empty, OWNER)).isEqualTo(403);
         assertThat(restore(empty, SUPER)).isEqualTo(200);
@@ -197,17 +198,17 @@ class AdminAccessTest {
     @Test
     void theSessionRecordSurvivesARestartAndIsGuardedLikeASnapshot() throws Exception {
         start();
-        BlockingClient owner = connect("owner");
-        owner.ask(create("/public", 0, world(Permission.ALL)));
+        RawSession owner = connect("owner");
+        owner.call(create("/public", 0, world(Permission.ALL)));
         assertThat(status("session_record", null)).isEqualTo(200);
-        owner.ask(create("/private", 0, owner(Permission.ALL)));
+        owner.call(create("/private", 0, owner(Permission.ALL)));
         server.close();
         start();
 
         assertThat(status("session_record", null)).isEqualTo(401);
         assertThat(status("session_record", OWNER)).isEqualTo(403);
         assertThat(get("session_record", SUPER).body())
-                .contains("0x" + Long.toHexString(owner.sessionId()), "127.0.0.1", "\"digest:owner\"")
+                .contains("0x" + Long.toHexString(owner.id()), "127.0.0.1", "\"digest:owner\"")
                 .doesNotContain("secret", digest("owner").id());
         assertThat(get("session_record?from=x", SUPER).body()).contains("Invalid from");
     }
@@ -215,7 +216,7 @@ class AdminAccessTest {
     @Test
     void aSizeOfZeroDisablesTheSessionRecord() throws Exception {
         start("matriarch.sessionRecordSizeInKb=0");
-        connect("owner").ask(create("/public", 0, world(Permission.ALL)));
+        connect("owner").call(create("/public", 0, world(Permission.ALL)));
         server.close();
 
         assertThat(dir.resolve("data/session-record")).doesNotExist();
@@ -225,14 +226,14 @@ class AdminAccessTest {
     void aReadOnlyZnodeCanBeCopiedButNotReplacedAndPasswordHashesStayHidden() throws Exception {
         start();
         byte[] empty = backup();
-        BlockingClient owner = connect("owner");
-        owner.ask(create("/readable", 0, world(Permission.READ)));
+        RawSession owner = connect("owner");
+        owner.call(create("/readable", 0, world(Permission.READ)));
         assertThat(status("snapshot", STRANGER)).isEqualTo(200);
         assertThat(restore(empty, STRANGER)).isEqualTo(403);
-        owner.ask(create("/hashed", 0, world(Permission.READ), owner(Permission.ALL)));
+        owner.call(create("/hashed", 0, world(Permission.READ), owner(Permission.ALL)));
         assertThat(status("snapshot", STRANGER)).isEqualTo(403);
-        owner.ask(new Request.Delete("/hashed", -1));
-        owner.ask(new Request.Delete("/readable", -1));
+        owner.call(new Request.Delete("/hashed", -1));
+        owner.call(new Request.Delete("/readable", -1));
         assertThat(status("snapshot", STRANGER)).isEqualTo(200);
         assertThat(restore(empty, STRANGER)).isEqualTo(200);
     }
@@ -241,8 +242,8 @@ class AdminAccessTest {
     void oneSettingRestoresZooKeepersBehavior() throws Exception {
         start(REQUIRED, "admin.enforceClientAccess=false");
         byte[] empty = backup();
-        BlockingClient owner = connect("owner");
-        owner.ask(create("/private", EPHEMERAL, owner(Permission.ALL)));
+        RawSession owner = connect("owner");
+        owner.call(create("/private", EPHEMERAL, owner(Permission.ALL)));
         assertThat(get("snapshot", STRANGER).body()).contains("confidential");
         assertThat(get("dump", null).body()).contains("/private");
         assertThat(status("sysp", null)).isEqualTo(200);
@@ -252,7 +253,7 @@ class AdminAccessTest {
     @Test
     void aclsThatTheClientPortSkipsRestrictNothing() throws Exception {
         start("skipACL=yes");
-        connect("owner").ask(create("/private", 0, owner(Permission.ALL)));
+        connect("owner").call(create("/private", 0, owner(Permission.ALL)));
         assertThat(restore(backup(), STRANGER)).isEqualTo(200);
     }
 
@@ -283,13 +284,13 @@ class AdminAccessTest {
     void monitoringNamesOnlyTheZnodesAndClientsThatTheCallerCouldLearnOf(String kind) throws Exception {
         start(kind.equals("login") ? REQUIRED : "", "4lw.commands.whitelist=mntr,stat");
         Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.clientPort());
-        BlockingClient owner = new BlockingClient(socket, 30_000);
+        RawSession owner = RawSession.open(socket, 30_000);
         clients.add(owner);
-        owner.ask(new Request.Auth(0, "digest", Bytes.utf8("owner:secret")));
-        owner.ask(create("/merger", 0, world(Permission.ALL)));
-        owner.ask(new Request.GetData("/merger", false));
+        owner.call(new Request.Auth(0, "digest", Bytes.utf8("owner:secret")));
+        owner.call(create("/merger", 0, world(Permission.ALL)));
+        owner.call(new Request.GetData("/merger", false));
         if (kind.equals("unreadable root")) {
-            owner.ask(new Request.SetAcl("/", List.of(owner(Permission.ALL)), -1));
+            owner.call(new Request.SetAcl("/", List.of(owner(Permission.ALL)), -1));
         }
         String address = "127.0.0.1:" + socket.getLocalPort();
 
@@ -338,7 +339,7 @@ class AdminAccessTest {
             assertThat(status("restore?wait=forecast", caller)).isEqualTo(403);
             assertThat(restore(backup, caller)).isEqualTo(403);
         }
-        connect("owner").ask(new Request.SetAcl("/", List.of(world(Permission.ALL), owner(Permission.ALL)), -1));
+        connect("owner").call(new Request.SetAcl("/", List.of(world(Permission.ALL), owner(Permission.ALL)), -1));
         assertThat(status("snapshot", OWNER)).isEqualTo(200);
         assertThat(restore(backup, SUPER)).isEqualTo(200);
     }
@@ -384,7 +385,7 @@ class AdminAccessTest {
     @Test
     void aProtectedRootReservesOperatorCommandsUnlessTheyAreWhitelisted() throws Exception {
         start("4lw.commands.whitelist=srst");
-        connect("owner").ask(new Request.SetAcl("/", List.of(world(Permission.READ), owner(Permission.ALL)), -1));
+        connect("owner").call(new Request.SetAcl("/", List.of(world(Permission.READ), owner(Permission.ALL)), -1));
         for (String command : OPERATOR_COMMANDS) {
             assertThat(status(command, null)).as(command).isEqualTo(command.equals("srst") ? 200 : 401);
             assertThat(status(command, OWNER)).as(command).isEqualTo(200);
@@ -401,12 +402,12 @@ class AdminAccessTest {
     @Test
     void sheddingNeedsAllPermissionsOnTheRoot() throws Exception {
         start();
-        BlockingClient owner = connect("owner");
+        RawSession owner = connect("owner");
         String all = "{\"percentage\":100}";
         assertThat(shed(all, null).statusCode()).isEqualTo(401);
 
         for (int missing = 1; missing < Permission.ALL; missing <<= 1) {
-            owner.ask(new Request.SetAcl("/", List.of(world(Permission.ALL - missing), owner(Permission.ALL)), -1));
+            owner.call(new Request.SetAcl("/", List.of(world(Permission.ALL - missing), owner(Permission.ALL)), -1));
             assertThat(shed(all, STRANGER).statusCode()).isEqualTo(403);
         }
 
@@ -426,7 +427,7 @@ class AdminAccessTest {
     void sheddingClosesItsShareOfTheConnectionsAndKeepsTheirSessions() throws Exception {
         start("maxClientCnxns=0");
         for (int i = 0; i < 300; i++) {
-            connect("owner").ask(create("/e" + i, EPHEMERAL, world(Permission.ALL)));
+            connect("owner").call(create("/e" + i, EPHEMERAL, world(Permission.ALL)));
         }
 
         assertThat(JsonValue.object(shed("{ \"why\": \"a, b\", \"percentage\" : 90 }\n", "ip")
@@ -444,8 +445,8 @@ class AdminAccessTest {
                 clients.get(i).ping();
             } catch (IOException shed) {
                 closed++;
-                try (BlockingClient resumed = clients.get(i).reconnect()) {
-                    resumed.ask(new Request.GetData("/e" + i, false));
+                try (RawSession resumed = clients.get(i).resume()) {
+                    resumed.call(new Request.GetData("/e" + i, false));
                 }
             }
         }
@@ -455,7 +456,7 @@ class AdminAccessTest {
     @Test
     void sheddingRejectsBadInputAndClosesNothing() throws Exception {
         start();
-        BlockingClient client = connect("owner");
+        RawSession client = connect("owner");
 
         for (String value : List.of("-1", "101", "99999999999", "\"all\"", "null", "true", "[100]", "100,", "")) {
             assertThat(shed("{\"percentage\":" + value + "}", SUPER).statusCode())
@@ -476,7 +477,7 @@ class AdminAccessTest {
     void forwardedAddressesCountOnlyIfTheProxyIsTrusted() throws Exception {
         start();
         Acl office = new Acl(Permission.ALL, new Id("ip", "192.0.2.0/24"));
-        connect("owner").ask(new Request.SetAcl("/", List.of(office), -1));
+        connect("owner").call(new Request.SetAcl("/", List.of(office), -1));
         forwardedFor = "192.0.2.7";
         assertThat(status("snapshot", "ip")).isEqualTo(403);
         server.kill();
@@ -490,7 +491,7 @@ class AdminAccessTest {
     void onlyTheAddressThatTheProxyAddedCounts(String separator) throws Exception {
         start(BEHIND_PROXY);
         Acl office = new Acl(Permission.ALL, new Id("ip", "192.0.2.0/24"));
-        connect("owner").ask(new Request.SetAcl("/", List.of(office), -1));
+        connect("owner").call(new Request.SetAcl("/", List.of(office), -1));
 
         forwardedFor = "192.0.2.7" + separator + "198.51.100.7";
         assertThat(status("snapshot", "ip")).isEqualTo(403);
@@ -501,12 +502,12 @@ class AdminAccessTest {
     @Test
     void listingsOmitPathsThatTheCallerCannotReadUnlessTheyAreWhitelisted() throws Exception {
         start("4lw.commands.whitelist=wchp");
-        BlockingClient owner = connect("owner");
-        owner.ask(create("/private", 0, owner(Permission.ALL)));
-        owner.ask(create("/private/open", 0, world(Permission.ALL)));
+        RawSession owner = connect("owner");
+        owner.call(create("/private", 0, owner(Permission.ALL)));
+        owner.call(create("/private/open", 0, world(Permission.ALL)));
         for (String path : List.of("/public", "/private/open/lock")) {
-            owner.ask(create(path, EPHEMERAL, world(Permission.ALL)));
-            owner.ask(new Request.Exists(path, true));
+            owner.call(create(path, EPHEMERAL, world(Permission.ALL)));
+            owner.call(new Request.Exists(path, true));
         }
         for (String command : List.of("dump", "watches")) {
             assertThat(get(command, null).body())
@@ -523,11 +524,11 @@ class AdminAccessTest {
     void aZnodeThatIsRestrictedOnlyWhileTheSnapshotIsTakenIsNotDisclosed() throws Exception {
         intervalMillis = 1_000_000_000;
         start();
-        BlockingClient owner = connect("owner");
+        RawSession owner = connect("owner");
         // A blocked fsync holds the snapshot back, and the writes queue up behind it.
         disk.hold();
-        owner.send(create("/private", 0, owner(Permission.ALL)));
-        owner.send(new Request.Delete("/private", -1));
+        owner.enqueue(create("/private", 0, owner(Permission.ALL)));
+        owner.enqueue(new Request.Delete("/private", -1));
         owner.flush();
         disk.awaitForce();
         HttpRequest request = request("/commands/snapshot", STRANGER).build();
@@ -552,7 +553,7 @@ class AdminAccessTest {
                                             + "Content-Length: " + empty.length + "\r\n\r\n")
                                     .getBytes(StandardCharsets.US_ASCII));
             assertThat(in.readLine()).contains(" 100 ");
-            connect("owner").ask(create("/private", 0, owner(Permission.ALL)));
+            connect("owner").call(create("/private", 0, owner(Permission.ALL)));
             socket.getOutputStream().write(empty);
             assertThat(in.lines().filter(line -> line.startsWith("HTTP/")).findFirst())
                     .hasValueSatisfying(line -> assertThat(line).contains(" 403 "));
@@ -569,15 +570,15 @@ class AdminAccessTest {
     void theConsoleDoesNotLendTheServersAddressToARemoteCaller() throws Exception {
         Path password = Files.writeString(dir.resolve("password"), "secret");
         start(BEHIND_PROXY, "console.enabled=true", "console.passwordPath=" + password);
-        BlockingClient owner = connect("owner");
-        owner.ask(create("/office", 0, new Acl(Permission.ALL, new Id("ip", "198.51.100.0/24"))));
+        RawSession owner = connect("owner");
+        owner.call(create("/office", 0, new Acl(Permission.ALL, new Id("ip", "198.51.100.0/24"))));
         forwardedFor = "192.0.2.7";
         assertThat(consoleStatus()).isEqualTo(501);
-        owner.ask(create("/local", 0, new Acl(Permission.ALL, new Id("ip", "127.0.0.1"))));
+        owner.call(create("/local", 0, new Acl(Permission.ALL, new Id("ip", "127.0.0.1"))));
         assertThat(consoleStatus()).isEqualTo(403);
         forwardedFor = null;
         assertThat(consoleStatus()).isEqualTo(501);
-        owner.ask(new Request.Delete("/local", -1));
+        owner.call(new Request.Delete("/local", -1));
         forwardedFor = "192.0.2.7";
         assertThat(consoleStatus()).isEqualTo(501);
     }
@@ -598,10 +599,10 @@ class AdminAccessTest {
     @Test
     void aRestoreCannotGrantThePermissionToReconfigure() throws Exception {
         start("reconfigEnabled=true");
-        BlockingClient administrator = connect("super");
-        administrator.ask(new Request.SetAcl("/zookeeper/config", Acl.OPEN, -1));
+        RawSession administrator = connect("super");
+        administrator.call(new Request.SetAcl("/zookeeper/config", Acl.OPEN, -1));
         byte[] reconfigurable = backup();
-        administrator.ask(new Request.SetAcl("/zookeeper/config", Acl.READ, -1));
+        administrator.call(new Request.SetAcl("/zookeeper/config", Acl.READ, -1));
         assertThat(restore(reconfigurable, STRANGER)).isEqualTo(403);
         assertThat(restore(backup(), STRANGER)).isEqualTo(200);
     }

@@ -3,6 +3,7 @@ package io.matriarch.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.matriarch.harness.client.RawSession;
 import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.admin.JsonValue;
@@ -53,7 +54,7 @@ class AdminCommandsTest {
 
     private static final List<MatriarchServer> SERVERS = new ArrayList<>();
     private static MatriarchServer alone;
-    private static final List<BlockingClient> CLIENTS = new ArrayList<>();
+    private static final List<RawSession> CLIENTS = new ArrayList<>();
 
     @BeforeAll
     static void start() throws Exception {
@@ -84,7 +85,7 @@ class AdminCommandsTest {
 
     @AfterAll
     static void stop() throws IOException {
-        for (BlockingClient client : CLIENTS) {
+        for (RawSession client : CLIENTS) {
             client.close();
         }
         SERVERS.forEach(MatriarchServer::kill);
@@ -112,11 +113,11 @@ class AdminCommandsTest {
 
     /** With an ephemeral znode and watches. */
     private static void clientAt(MatriarchServer server) throws IOException {
-        BlockingClient client = new BlockingClient(server.clientPort(), 30_000);
+        RawSession client = RawSession.open(server.clientPort(), 30_000);
         CLIENTS.add(client);
-        String path = "/of" + client.sessionId();
-        client.ask(new Request.Create(OpCode.CREATE, path, Bytes.EMPTY, Acl.OPEN, 1, 0));
-        client.ask(new Request.GetData(path, true));
+        String path = "/of" + client.id();
+        client.call(new Request.Create(OpCode.CREATE, path, Bytes.EMPTY, Acl.OPEN, 1, 0));
+        client.call(new Request.GetData(path, true));
     }
 
     private static MatriarchServer inRole(String role) {
@@ -242,8 +243,8 @@ class AdminCommandsTest {
     @Test
     void whoeverFailsToProveWhoTheyAreIsCounted() throws Exception {
         Object before = command(alone, "monitor").get("auth_failed_count");
-        try (BlockingClient stranger = new BlockingClient(alone.clientPort(), 30_000)) {
-            assertThatThrownBy(() -> stranger.ask(new Request.Auth(0, "nonesuch", Bytes.EMPTY)))
+        try (RawSession stranger = RawSession.open(alone.clientPort(), 30_000)) {
+            assertThatThrownBy(() -> stranger.call(new Request.Auth(0, "nonesuch", Bytes.EMPTY)))
                     .hasMessageContaining("AuthFailed");
         }
         Map<String, @Nullable Object> after = command(alone, "monitor");

@@ -3,6 +3,7 @@ package io.matriarch.server;
 import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.harness.client.RawSession;
 import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.KeyStoreFile;
@@ -165,11 +166,11 @@ class AdminPortTest {
     void clientsAreServedWhileStrangersKeepThePortBusy() throws Exception {
         MatriarchServer started = start("admin.serverPort=0");
         List<Socket> strangers = new ArrayList<>();
-        try (BlockingClient client = new BlockingClient(started.clientPort(), 30_000)) {
+        try (RawSession client = RawSession.open(started.clientPort(), 30_000)) {
             for (int i = 0; i < 1000; i++) {
                 strangers.add(stranger(started.adminPort(), i));
                 if (i % 20 == 0) {
-                    client.ask(new Request.Create(OpCode.CREATE, "/n" + i, Bytes.EMPTY, Acl.OPEN, 0, 0));
+                    client.call(new Request.Create(OpCode.CREATE, "/n" + i, Bytes.EMPTY, Acl.OPEN, 0, 0));
                 }
             }
             assertThat(get(HttpClient.newHttpClient(), "http://127.0.0.1:" + started.adminPort() + "/readyz")

@@ -3,6 +3,7 @@ package io.matriarch.server;
 import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.harness.client.RawSession;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.ServerConfig;
@@ -10,6 +11,7 @@ import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.client.Request;
+import io.matriarch.wire.client.Response;
 import io.matriarch.wire.election.PeerState;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -116,17 +118,17 @@ class AdminRestoreTest {
     }
 
     private static void create(MatriarchServer server, String path, int bytes) throws IOException {
-        try (BlockingClient client = new BlockingClient(server.clientPort(), 20_000)) {
-            client.ask(new Request.Create(
+        try (RawSession client = RawSession.open(server.clientPort(), 20_000)) {
+            client.call(new Request.Create(
                     OpCode.CREATE, path, Bytes.wrap(new byte[bytes]), Acl.OPEN, 0, Request.Create.NO_TTL));
         }
     }
 
     private static boolean has(MatriarchServer server, String path) throws IOException {
-        try (BlockingClient client = new BlockingClient(server.clientPort(), 20_000)) {
-            String children =
-                    client.ask(new Request.GetChildren("/", false, false)).asUtf8();
-            return children.contains(path.substring(1));
+        try (RawSession client = RawSession.open(server.clientPort(), 20_000)) {
+            return client.call(new Request.GetChildren("/", false, false), Response.Children.class)
+                    .names()
+                    .contains(path.substring(1));
         }
     }
 
@@ -141,9 +143,9 @@ class AdminRestoreTest {
         assertThat(rejected.statusCode()).isEqualTo(400);
         assertThat(rejected.body()).contains("'no'", "false");
 
-        try (BlockingClient owner = new BlockingClient(server.clientPort(), 2_000)) {
+        try (RawSession owner = RawSession.open(server.clientPort(), 2_000)) {
             long createdNanos = System.nanoTime();
-            owner.ask(new Request.Create(OpCode.CREATE, "/lock", Bytes.EMPTY, Acl.OPEN, 1, Request.Create.NO_TTL));
+            owner.call(new Request.Create(OpCode.CREATE, "/lock", Bytes.EMPTY, Acl.OPEN, 1, Request.Create.NO_TTL));
 
             assertThat(restore(server, backup).statusCode()).isEqualTo(200);
 

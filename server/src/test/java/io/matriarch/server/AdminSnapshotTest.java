@@ -2,6 +2,7 @@ package io.matriarch.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.harness.client.RawSession;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.AdminSettings;
 import io.matriarch.server.config.ServerConfig;
@@ -39,7 +40,7 @@ class AdminSnapshotTest {
     Path dir;
 
     private MatriarchServer server;
-    private BlockingClient client;
+    private RawSession client;
 
     @BeforeEach
     void start() throws Exception {
@@ -58,7 +59,7 @@ class AdminSnapshotTest {
         Files.createDirectories(dir.resolve("data"));
         MatriarchServer started = MatriarchServer.start(ServerConfig.load(file));
         assertThat(started.awaitServing(Duration.ofSeconds(30))).isTrue();
-        client = new BlockingClient(started.clientPort(), 30_000);
+        client = RawSession.open(started.clientPort(), 30_000);
         return started;
     }
 
@@ -79,7 +80,7 @@ class AdminSnapshotTest {
     }
 
     private void create(String path, int bytes) throws Exception {
-        client.ask(new Request.Create(OpCode.CREATE, path, Bytes.wrap(new byte[bytes]), Acl.OPEN, 0, 0));
+        client.call(new Request.Create(OpCode.CREATE, path, Bytes.wrap(new byte[bytes]), Acl.OPEN, 0, 0));
     }
 
     @Test
@@ -112,7 +113,7 @@ class AdminSnapshotTest {
         assertThat(ask("POST", "rest", null).statusCode()).isEqualTo(401);
         // Of user "owner" with the password "secret".
         String owner = "owner:" + sha1("owner:secret");
-        client.ask(new Request.SetAcl(
+        client.call(new Request.SetAcl(
                 "/",
                 List.of(new Acl(Permission.ALL, new Id("digest", owner)), new Acl(Permission.READ, Id.ANYONE)),
                 -1));

@@ -7,6 +7,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import io.matriarch.core.database.MemoryBudget;
 import io.matriarch.core.port.TraceEvent;
+import io.matriarch.harness.client.RawSession;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.QuorumSasl;
@@ -194,16 +195,16 @@ class AlertLinesTest {
                 .clientAddress("127.0.0.1", 0)
                 .build());
         started.add(alone);
-        BlockingClient client = new BlockingClient(alone.clientPort(), 10_000);
+        RawSession client = RawSession.open(alone.clientPort(), 10_000);
         create(client, "/test");
-        client.ask(new Request.Delete("/test", -1));
+        client.call(new Request.Delete("/test", -1));
         Files.delete(tested.resolve("version-2/snapshot.0")); // noticed at shutdown
         alone.close();
         List<MemberConfig> members = List.of(ports.voter(1), ports.voter(2), ports.voter(3));
         start(2, members);
         MatriarchServer three = start(3, members, config -> config.clientAddress("127.0.0.1", 0));
         assertThat(three.awaitServing(Duration.ofSeconds(30))).isTrue();
-        create(new BlockingClient(three.clientPort(), 10_000), "/data");
+        create(RawSession.open(three.clientPort(), 10_000), "/data");
         start(1, members, config -> config.dataDir(tested), null, new RealFileSystem());
     }
 
@@ -230,16 +231,16 @@ class AlertLinesTest {
                         .clientAddress("127.0.0.1", 0)
                         .build());
         started.add(alone);
-        BlockingClient client = new BlockingClient(alone.clientPort(), 30_000);
+        RawSession client = RawSession.open(alone.clientPort(), 30_000);
         slower.hold();
         new Thread(() -> create(client, "/a"), "writer").start();
         CompletableFuture.delayedExecutor(FsyncWatchdog.FIRST_SECONDS + 2, TimeUnit.SECONDS)
                 .execute(slower::letGo);
     }
 
-    private static void create(BlockingClient client, String path) {
+    private static void create(RawSession client, String path) {
         try {
-            client.ask(new Request.Create(OpCode.CREATE, path, Bytes.EMPTY, Acl.OPEN, 0, 0));
+            client.call(new Request.Create(OpCode.CREATE, path, Bytes.EMPTY, Acl.OPEN, 0, 0));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.matriarch.core.port.TraceEvent;
+import io.matriarch.harness.client.RawSession;
 import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.ClientTlsSettings;
@@ -17,6 +18,7 @@ import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Id;
 import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.client.Request;
+import io.matriarch.wire.client.Response;
 import io.matriarch.wire.election.HostPort;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -118,29 +120,33 @@ class ClientTlsTest {
     void portForTlsIsEnoughForAServer() throws Exception {
         start(ofItsOwn(), config -> config);
         assertThat(server.clientPort()).isEqualTo(-1);
-        BlockingClient client = new BlockingClient(tls(server.secureClientPort(), alice), TIMEOUT_MILLIS);
+        RawSession client = RawSession.open(tls(server.secureClientPort(), alice), TIMEOUT_MILLIS);
         List<Acl> creator = List.of(new Acl(31, new Id("auth", "")));
-        client.ask(new Request.Create(OpCode.CREATE, "/own", Bytes.wrap(new byte[300_000]), creator, 0, 0));
+        client.call(new Request.Create(OpCode.CREATE, "/own", Bytes.wrap(new byte[300_000]), creator, 0, 0));
         for (int i = 0; i < 20; i++) {
             client.send(new Request.GetData("/own", false));
         }
         for (int i = 0; i < 20; i++) {
-            assertThat(client.receive().length()).isGreaterThan(300_000);
+            assertThat(client.receiveOk().body())
+                    .isInstanceOfSatisfying(
+                            Response.Data.class,
+                            reply -> assertThat(reply.data()).isEqualTo(Bytes.wrap(new byte[300_000])));
         }
-        String acl = new String(client.ask(new Request.GetAcl("/own")).toByteArray(), StandardCharsets.ISO_8859_1);
-        assertThat(acl).contains("x509", "CN=alice");
+        assertThat(client.call(new Request.GetAcl("/own"), Response.AclList.class)
+                        .acl())
+                .containsExactly(new Acl(31, new Id("x509", "CN=alice")));
     }
 
     @Test
     void whoeverIsUnknownIsHungUpOnWithAReason() throws Exception {
         start(ofItsOwn(), config -> config);
-        assertThatThrownBy(() -> new BlockingClient(tls(server.secureClientPort(), stranger), TIMEOUT_MILLIS))
+        assertThatThrownBy(() -> RawSession.open(tls(server.secureClientPort(), stranger), TIMEOUT_MILLIS))
                 .isInstanceOf(IOException.class);
         assertThat(warning())
                 .startsWith("no TLS with a client at 127.0.0.1: it presented no certificate signed by a CA in the"
                         + " trust")
                 .contains("add its issuer to the trust store", "ssl.keyStore.location");
-        assertThatThrownBy(() -> new BlockingClient(clear(server.secureClientPort()), TIMEOUT_MILLIS))
+        assertThatThrownBy(() -> RawSession.open(clear(server.secureClientPort()), TIMEOUT_MILLIS))
                 .isInstanceOf(IOException.class);
         assertThat(warning()).contains("it uses plaintext; set zookeeper.client.secure=true");
     }
@@ -167,35 +173,35 @@ class ClientTlsTest {
     @Test
     void certificateOfAClientMayHaveToNameItsAddress() throws Exception {
         start(with(QuorumTls.ClientAuth.NEED, true), config -> config);
-        assertThatThrownBy(() -> new BlockingClient(tls(server.secureClientPort(), alice), TIMEOUT_MILLIS))
+        assertThatThrownBy(() -> RawSession.open(tls(server.secureClientPort(), alice), TIMEOUT_MILLIS))
                 .isInstanceOf(IOException.class);
         assertThat(warning())
                 .startsWith("certificate of the client at 127.0.0.1 is for ")
                 .endsWith("ssl.clientHostnameVerification=false");
-        new BlockingClient(tls(server.secureClientPort(), own), TIMEOUT_MILLIS).ping();
+        RawSession.open(tls(server.secureClientPort(), own), TIMEOUT_MILLIS).ping();
     }
 
     @Test
     void whoNeedNotShowACertificateIsNobodyWithoutOne() throws Exception {
         start(with(QuorumTls.ClientAuth.WANT, false), config -> config);
-        BlockingClient client = new BlockingClient(tls(server.secureClientPort(), stranger), TIMEOUT_MILLIS);
+        RawSession client = RawSession.open(tls(server.secureClientPort(), stranger), TIMEOUT_MILLIS);
         List<Acl> creator = List.of(new Acl(31, new Id("auth", "")));
-        assertThatThrownBy(() -> client.ask(new Request.Create(OpCode.CREATE, "/own", Bytes.EMPTY, creator, 0, 0)))
+        assertThatThrownBy(() -> client.call(new Request.Create(OpCode.CREATE, "/own", Bytes.EMPTY, creator, 0, 0)))
                 .hasMessageContaining("InvalidACL");
-        new BlockingClient(tls(server.secureClientPort(), alice), TIMEOUT_MILLIS)
-                .ask(new Request.Create(OpCode.CREATE, "/own", Bytes.EMPTY, creator, 0, 0));
+        RawSession.open(tls(server.secureClientPort(), alice), TIMEOUT_MILLIS)
+                .call(new Request.Create(OpCode.CREATE, "/own", Bytes.EMPTY, creator, 0, 0));
     }
 
     /** Of one address and of all together. */
     @Test
     void connectionsOfBothPortsCount() throws Exception {
         start(ofItsOwn(), config -> config.clientAddress("127.0.0.1", 0).maxConnections(2, 0));
-        new BlockingClient(clear(server.clientPort()), TIMEOUT_MILLIS).ping();
-        new BlockingClient(tls(server.secureClientPort(), alice), TIMEOUT_MILLIS).ping();
-        assertThatThrownBy(() -> new BlockingClient(tls(server.secureClientPort(), alice), TIMEOUT_MILLIS))
+        RawSession.open(clear(server.clientPort()), TIMEOUT_MILLIS).ping();
+        RawSession.open(tls(server.secureClientPort(), alice), TIMEOUT_MILLIS).ping();
+        assertThatThrownBy(() -> RawSession.open(tls(server.secureClientPort(), alice), TIMEOUT_MILLIS))
                 .isInstanceOf(IOException.class);
         assertThat(warning()).contains("maxClientCnxns");
-        assertThatThrownBy(() -> new BlockingClient(clear(server.clientPort()), TIMEOUT_MILLIS))
+        assertThatThrownBy(() -> RawSession.open(clear(server.clientPort()), TIMEOUT_MILLIS))
                 .isInstanceOf(IOException.class);
     }
 
@@ -215,9 +221,9 @@ class ClientTlsTest {
         assertThat(new String(brief.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
                 .contains("Mode");
         assertThat(asked(tls(port, alice))).contains("Mode: standalone");
-        new BlockingClient(tls(port, alice), TIMEOUT_MILLIS).ping();
+        RawSession.open(tls(port, alice), TIMEOUT_MILLIS).ping();
         assertThat(warnings).isEmpty();
-        new BlockingClient(clear(port), TIMEOUT_MILLIS).ping();
+        RawSession.open(clear(port), TIMEOUT_MILLIS).ping();
         assertThat(warning())
                 .isEqualTo("a client at 127.0.0.1 uses plaintext; set zookeeper.client.secure=true on the client"
                         + " before you disable client.portUnification");
@@ -237,7 +243,7 @@ class ClientTlsTest {
         Socket slow = clear(port);
         // The beginning of a handshake.
         slow.getOutputStream().write(new byte[] {22, 3, 1});
-        assertThatThrownBy(() -> new BlockingClient(tls(port, alice), TIMEOUT_MILLIS))
+        assertThatThrownBy(() -> RawSession.open(tls(port, alice), TIMEOUT_MILLIS))
                 .isInstanceOf(IOException.class);
         assertThat(warning()).startsWith("1 client TLS handshakes are in progress");
         slow.close();
@@ -247,7 +253,7 @@ class ClientTlsTest {
 
     private boolean isServed(int port) throws Exception {
         try {
-            new BlockingClient(tls(port, alice), TIMEOUT_MILLIS).ping();
+            RawSession.open(tls(port, alice), TIMEOUT_MILLIS).ping();
             return true;
         } catch (IOException notYet) {
             return false;
@@ -257,7 +263,7 @@ class ClientTlsTest {
     @Test
     void handshakesAreDoneBesideTheThreadThatServesTheOthers() throws Exception {
         start(ofItsOwn(), config -> config);
-        new BlockingClient(tls(server.secureClientPort(), alice), TIMEOUT_MILLIS).ping();
+        RawSession.open(tls(server.secureClientPort(), alice), TIMEOUT_MILLIS).ping();
         assertThat(Thread.getAllStackTraces().keySet())
                 .anyMatch(thread -> thread.getName().startsWith("matriarch-client-tls"));
     }

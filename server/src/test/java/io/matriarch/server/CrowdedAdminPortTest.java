@@ -2,6 +2,7 @@ package io.matriarch.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.harness.client.RawSession;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.AdminSettings;
 import io.matriarch.server.config.ServerConfig;
@@ -79,20 +80,20 @@ class CrowdedAdminPortTest {
 
     @Test
     void clientsNoticeNothingAndProbesGetIn() throws Exception {
-        try (BlockingClient client = new BlockingClient(server.clientPort(), 20_000)) {
+        try (RawSession client = RawSession.open(server.clientPort(), 20_000)) {
             for (int i = 0; i < CONNECTIONS; i++) {
                 Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.adminPort());
                 crowd.add(socket);
                 socket.getOutputStream().write(WORDS.get(i % WORDS.size()).getBytes(StandardCharsets.US_ASCII));
                 if (i % 10 == 0) {
-                    client.ask(new Request.Create(
+                    client.call(new Request.Create(
                             OpCode.CREATE, "/n" + i, Bytes.EMPTY, Acl.OPEN, 0, Request.Create.NO_TTL));
                 }
             }
             assertThat(get("/livez").statusCode()).isEqualTo(200);
             assertThat(get("/metrics").body()).contains("znode_count ");
             assertThat(get("/commands/nothing").body()).contains("Unknown command: nothing");
-            client.ask(new Request.GetData("/n0", false));
+            client.call(new Request.GetData("/n0", false));
         }
     }
 }

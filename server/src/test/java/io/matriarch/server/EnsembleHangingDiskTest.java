@@ -2,6 +2,8 @@ package io.matriarch.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.harness.client.RawSession;
+import io.matriarch.harness.client.RejectedException;
 import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.MemberConfig;
@@ -9,10 +11,12 @@ import io.matriarch.server.config.ServerConfig;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.ServerId;
+import io.matriarch.wire.client.ErrorCode;
 import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.client.Request;
 import io.matriarch.wire.election.PeerState;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -120,11 +124,11 @@ class EnsembleHangingDiskTest {
 
     /** Keeps a session alive as clients do, at another server whenever its own hangs up. */
     private CompletableFuture<Void> live(int first) throws IOException {
-        BlockingClient client = new BlockingClient(servers.get(first).clientPort(), SESSION_MILLIS);
-        client.ask(new Request.Create(OpCode.CREATE, "/live" + first, Bytes.EMPTY, Acl.OPEN, EPHEMERAL, 0));
+        RawSession client = RawSession.open(servers.get(first).clientPort(), SESSION_MILLIS);
+        client.call(new Request.Create(OpCode.CREATE, "/live" + first, Bytes.EMPTY, Acl.OPEN, EPHEMERAL, 0));
         return CompletableFuture.runAsync(
                 () -> {
-                    BlockingClient current = client;
+                    RawSession current = client;
                     int next = first;
                     while (!isOver.get()) {
                         try {
@@ -139,10 +143,13 @@ class EnsembleHangingDiskTest {
                 threads);
     }
 
-    private BlockingClient moved(BlockingClient client, int to) {
+    private RawSession moved(RawSession client, int to) {
         try {
-            return client.reconnect(servers.get(to).clientPort());
+            return client.resume(servers.get(to).clientPort());
         } catch (IOException refused) {
+            if (refused instanceof RejectedException rejected && rejected.error() == ErrorCode.SESSION_EXPIRED) {
+                throw new UncheckedIOException(rejected);
+            }
             return client;
         }
     }
@@ -151,10 +158,10 @@ class EnsembleHangingDiskTest {
     private void write() {
         int written = 0;
         for (int i = 0; written < WRITES && !isOver.get(); i++) {
-            try (BlockingClient client =
-                    new BlockingClient(servers.get(i % servers.size()).clientPort(), 4 * SESSION_MILLIS)) {
+            try (RawSession client =
+                    RawSession.open(servers.get(i % servers.size()).clientPort(), 4 * SESSION_MILLIS)) {
                 while (written < WRITES && !isOver.get()) {
-                    client.ask(new Request.Create(
+                    client.call(new Request.Create(
                             OpCode.CREATE, "/n" + i + "-" + written, MEGABYTE, Acl.OPEN, 0, Request.Create.NO_TTL));
                     written++;
                 }

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.port.TraceEvent;
+import io.matriarch.harness.client.RawSession;
 import io.matriarch.harness.ensemble.Background;
 import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.junit.VerifyTier;
@@ -15,6 +16,7 @@ import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.client.OpCode;
+import io.matriarch.wire.client.Reply;
 import io.matriarch.wire.client.Request;
 import io.matriarch.wire.election.PeerState;
 import java.io.IOException;
@@ -61,7 +63,7 @@ class FailingForceTest {
         startAll();
         long old = nextLeader();
         int writes = 0;
-        try (BlockingClient client = new BlockingClient(server(old).clientPort(), SESSION_MILLIS)) {
+        try (RawSession client = RawSession.open(server(old).clientPort(), SESSION_MILLIS)) {
             disk(old).hold();
             create(client, "/hanging");
             disk(old).awaitForce();
@@ -74,8 +76,8 @@ class FailingForceTest {
 
         disk(old).letGo();
         server(old).kill();
-        try (BlockingClient other = new BlockingClient(server(nextLeader()).clientPort(), SESSION_MILLIS)) {
-            other.ask(new Request.Exists("/hanging/" + (writes - 1), false));
+        try (RawSession other = RawSession.open(server(nextLeader()).clientPort(), SESSION_MILLIS)) {
+            other.call(new Request.Exists("/hanging/" + (writes - 1), false));
         }
     }
 
@@ -90,9 +92,9 @@ class FailingForceTest {
 
     /** The disk of leader {@code old} hangs in a write; another leads soon, and in the end all have the same tree. */
     private void givesWay(long old, Runnable meanwhile) throws Exception {
-        try (BlockingClient client = new BlockingClient(server(old).clientPort(), SESSION_MILLIS)) {
+        try (RawSession client = RawSession.open(server(old).clientPort(), SESSION_MILLIS)) {
             disk(old).hold();
-            CompletableFuture<Bytes> hanging = Background.supply(() -> create(client, "/hanging"));
+            CompletableFuture<Reply> hanging = Background.supply(() -> create(client, "/hanging"));
             disk(old).awaitForce();
             long beganNanos = System.nanoTime();
             meanwhile.run();
@@ -103,10 +105,10 @@ class FailingForceTest {
             assertThat(millis).as("10 s would be syncLimit").isLessThan(5_000);
             // The others' disks may have been a quorum for it before they turned away.
             boolean isAcknowledged = hanging.isDone() && !hanging.isCompletedExceptionally();
-            try (BlockingClient other = new BlockingClient(server(next).clientPort(), SESSION_MILLIS)) {
+            try (RawSession other = RawSession.open(server(next).clientPort(), SESSION_MILLIS)) {
                 create(other, "/goes-on");
                 if (isAcknowledged) {
-                    other.ask(new Request.Exists("/hanging", false));
+                    other.call(new Request.Exists("/hanging", false));
                 }
             }
             disk(old).letGo();
@@ -119,9 +121,9 @@ class FailingForceTest {
     void aLeaderWhoseForceFailsStopsAndSaysWhatWhereAndWhatToDo() throws Exception {
         startAll();
         long old = nextLeader();
-        try (BlockingClient client = new BlockingClient(server(old).clientPort(), SESSION_MILLIS)) {
+        try (RawSession client = RawSession.open(server(old).clientPort(), SESSION_MILLIS)) {
             disk(old).failNext();
-            CompletableFuture<Bytes> failing = Background.supply(() -> create(client, "/failing"));
+            CompletableFuture<Reply> failing = Background.supply(() -> create(client, "/failing"));
             HaltReason reason = server(old).awaitHalt();
 
             assertThat(reason.isClean()).isFalse();
@@ -132,9 +134,9 @@ class FailingForceTest {
                     failing.handle((bytes, failure) -> failure == null).get();
             long next = nextLeader();
             assertThat(next).isNotEqualTo(old);
-            try (BlockingClient other = new BlockingClient(server(next).clientPort(), SESSION_MILLIS)) {
+            try (RawSession other = RawSession.open(server(next).clientPort(), SESSION_MILLIS)) {
                 if (isAcknowledged) {
-                    other.ask(new Request.Exists("/failing", false));
+                    other.call(new Request.Exists("/failing", false));
                 }
             }
         }
@@ -188,9 +190,9 @@ class FailingForceTest {
         }));
     }
 
-    private static Bytes create(BlockingClient client, String path) {
+    private static Reply create(RawSession client, String path) {
         try {
-            return client.ask(new Request.Create(
+            return client.call(new Request.Create(
                     OpCode.CREATE, path, Bytes.utf8("of " + path), Acl.OPEN, 0, Request.Create.NO_TTL));
         } catch (IOException e) {
             throw new UncheckedIOException(e);

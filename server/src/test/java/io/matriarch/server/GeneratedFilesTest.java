@@ -3,6 +3,7 @@ package io.matriarch.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.database.DatabaseLoader;
+import io.matriarch.harness.client.RawSession;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.storage.RealFileSystem;
@@ -47,11 +48,11 @@ class GeneratedFilesTest {
                 .build();
         try (MatriarchServer server = MatriarchServer.start(config)) {
             assertThat(server.awaitServing(Duration.ofSeconds(30))).isTrue();
-            try (BlockingClient client = new BlockingClient(server.clientPort(), 10_000)) {
+            try (RawSession client = RawSession.open(server.clientPort(), 10_000)) {
                 for (int i = 0; i < 60; i++) {
-                    client.ask(new Request.Create(
+                    client.call(new Request.Create(
                             OpCode.CREATE, "/" + i, Bytes.utf8("data " + i), Acl.OPEN, i % 2, Request.Create.NO_TTL));
-                    client.ask(new Request.SetData("/" + i, Bytes.utf8("more " + i), -1));
+                    client.call(new Request.SetData("/" + i, Bytes.utf8("more " + i), -1));
                 }
             }
         }

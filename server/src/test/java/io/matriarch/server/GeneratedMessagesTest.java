@@ -2,6 +2,7 @@ package io.matriarch.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.harness.client.RawSession;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.wire.Acl;
@@ -86,10 +87,10 @@ class GeneratedMessagesTest {
                         "4lw.commands.whitelist=srvr"));
         server = MatriarchServer.start(ServerConfig.load(file));
         assertThat(server.awaitServing(TIMEOUT)).isTrue();
-        try (BlockingClient ann = new BlockingClient(server.clientPort(), 4000)) {
-            ann.ask(LOGIN);
-            ann.ask(new Request.Create(OpCode.CREATE, "/ann", Bytes.EMPTY, ANN, 0, Request.Create.NO_TTL));
-            ann.ask(new Request.Create(OpCode.CREATE, PATH, Bytes.wrap(SECRET), ANN, 0, Request.Create.NO_TTL));
+        try (RawSession ann = RawSession.open(server.clientPort(), 4000)) {
+            ann.call(LOGIN);
+            ann.call(new Request.Create(OpCode.CREATE, "/ann", Bytes.EMPTY, ANN, 0, Request.Create.NO_TTL));
+            ann.call(new Request.Create(OpCode.CREATE, PATH, Bytes.wrap(SECRET), ANN, 0, Request.Create.NO_TTL));
         }
     }
 
@@ -165,13 +166,12 @@ class GeneratedMessagesTest {
         int tried = InputMutator.tryAll(attempt);
         assertThat(tried).isPositive();
         assertThat(server.awaitServing(TIMEOUT)).isTrue();
-        try (BlockingClient client = new BlockingClient(server.clientPort(), 4000)) {
-            client.ask(LOGIN);
-            Bytes answer = client.ask(new Request.GetData(PATH, false));
-            Response.Data secret = (Response.Data) Response.decode(OpCode.GET_DATA, new JuteReader(answer));
+        try (RawSession client = RawSession.open(server.clientPort(), 4000)) {
+            client.call(LOGIN);
+            Response.Data secret = client.call(new Request.GetData(PATH, false), Response.Data.class);
             assertThat(secret.data()).isEqualTo(Bytes.wrap(SECRET));
             assertThat(secret.stat().version() + secret.stat().aversion()).isZero();
-            client.ask(new Request.Create(OpCode.CREATE, "/after", Bytes.EMPTY, Acl.OPEN, 0, Request.Create.NO_TTL));
+            client.call(new Request.Create(OpCode.CREATE, "/after", Bytes.EMPTY, Acl.OPEN, 0, Request.Create.NO_TTL));
         }
         assertThat(server.status().isServing()).isTrue();
         assertThat(keptBytes() - before).as("bytes kept after %d inputs", tried).isLessThan(KEPT_BYTES);

@@ -2,6 +2,7 @@ package io.matriarch.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.harness.client.RawSession;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.wire.Acl;
@@ -63,9 +64,9 @@ class HangingDiskTest {
 
     @Test
     void whoOnlyPingsReadsOrReconnectsIsAnsweredAndKeepsItsSession() throws Exception {
-        List<BlockingClient> writers = new ArrayList<>();
+        List<RawSession> writers = new ArrayList<>();
         for (int i = 0; i < WRITERS; i++) {
-            writers.add(new BlockingClient(server.clientPort(), LONG_SESSION_MILLIS));
+            writers.add(RawSession.open(server.clientPort(), LONG_SESSION_MILLIS));
         }
         AtomicBoolean isOver = new AtomicBoolean();
         CompletableFuture<Void> quiet = live("/quiet", isOver, false);
@@ -91,18 +92,18 @@ class HangingDiskTest {
 
     /** Creates an ephemeral znode, and then asks for it until all is over, perhaps each time over another connection. */
     private CompletableFuture<Void> live(String path, AtomicBoolean isOver, boolean isMoving) throws IOException {
-        BlockingClient client = new BlockingClient(server.clientPort(), SESSION_MILLIS);
-        client.ask(new Request.Create(OpCode.CREATE, path, Bytes.EMPTY, Acl.OPEN, EPHEMERAL, 0));
+        RawSession client = RawSession.open(server.clientPort(), SESSION_MILLIS);
+        client.call(new Request.Create(OpCode.CREATE, path, Bytes.EMPTY, Acl.OPEN, EPHEMERAL, 0));
         return CompletableFuture.runAsync(
                 () -> {
-                    BlockingClient current = client;
+                    RawSession current = client;
                     try {
                         while (!isOver.get()) {
                             current.ping();
-                            current.ask(new Request.Exists(path, false));
+                            current.call(new Request.Exists(path, false));
                             if (isMoving) {
                                 current.close();
-                                current = current.reconnect();
+                                current = current.resume();
                             }
                         }
                         current.close();
@@ -113,14 +114,14 @@ class HangingDiskTest {
                 threads);
     }
 
-    private static void write(BlockingClient client, int number) {
+    private static void write(RawSession client, int number) {
         try (client) {
             for (int i = 0; i < WRITES; i++) {
                 client.send(new Request.Create(
                         OpCode.CREATE, "/n" + number + "-" + i, MEGABYTE, Acl.OPEN, 0, Request.Create.NO_TTL));
             }
             for (int i = 0; i < WRITES; i++) {
-                client.receive();
+                client.receiveOk();
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

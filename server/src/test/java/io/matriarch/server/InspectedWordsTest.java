@@ -2,6 +2,7 @@ package io.matriarch.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.harness.client.RawSession;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.wire.Acl;
@@ -29,8 +30,8 @@ class InspectedWordsTest {
     Path dir;
 
     private MatriarchServer server;
-    private BlockingClient first;
-    private BlockingClient second;
+    private RawSession first;
+    private RawSession second;
 
     @BeforeEach
     void start() throws Exception {
@@ -40,8 +41,8 @@ class InspectedWordsTest {
                 .fourLetterWords(List.of("*"))
                 .build());
         assertThat(server.awaitServing(Duration.ofSeconds(20))).isTrue();
-        first = new BlockingClient(server.clientPort(), 10_000);
-        second = new BlockingClient(server.clientPort(), 30_000);
+        first = RawSession.open(server.clientPort(), 10_000);
+        second = RawSession.open(server.clientPort(), 30_000);
     }
 
     @AfterEach
@@ -58,8 +59,8 @@ class InspectedWordsTest {
         }
     }
 
-    private static String id(BlockingClient client) {
-        return "0x" + Long.toHexString(client.sessionId());
+    private static String id(RawSession client) {
+        return "0x" + Long.toHexString(client.id());
     }
 
     private static Request.Create create(String path, int flags) {
@@ -71,10 +72,10 @@ class InspectedWordsTest {
         assertThat(ask("wchs")).isEqualTo("0 connections watching 0 paths\nTotal watches:0\n");
         assertThat(ask("wchc")).isEqualTo("\n");
         assertThat(ask("wchp")).isEqualTo("\n");
-        first.ask(new Request.GetData("/zookeeper", true));
-        second.ask(new Request.GetData("/zookeeper", true));
-        second.ask(new Request.GetChildren("/zookeeper", true, false));
-        second.ask(new Request.GetData("/", true));
+        first.call(new Request.GetData("/zookeeper", true));
+        second.call(new Request.GetData("/zookeeper", true));
+        second.call(new Request.GetChildren("/zookeeper", true, false));
+        second.call(new Request.GetData("/", true));
 
         assertThat(ask("wchs")).isEqualTo("2 connections watching 2 paths\nTotal watches:3\n");
         assertThat(ask("wchc"))
@@ -87,8 +88,8 @@ class InspectedWordsTest {
 
     @Test
     void dumpShowsSessionsByTheirEndEphemeralsByTheirOwnerAndConnections() throws Exception {
-        first.ask(create("/a", EPHEMERAL));
-        first.ask(create("/b", EPHEMERAL));
+        first.call(create("/a", EPHEMERAL));
+        first.call(create("/b", EPHEMERAL));
         String date = " expire at [A-Z][a-z]{2} [A-Z][a-z]{2} [0-9]{2} [0-9:]{8} [^ ]+ 20[0-9]{2}:\n";
 
         assertThat(ask("dump"))
@@ -106,7 +107,7 @@ class InspectedWordsTest {
             first.send(create("/" + i, 0));
         }
         for (int i = 0; i < 260; i++) {
-            first.receive();
+            first.receiveOk();
         }
         List<String> lines = ask("hash").lines().toList();
         assertThat(lines).hasSize(2);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.zab.HeartbeatConfig;
 import io.matriarch.core.zab.ReplicationConfig;
+import io.matriarch.harness.client.RawSession;
 import io.matriarch.harness.ensemble.Background;
 import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.junit.VerifyTier;
@@ -196,31 +197,32 @@ class LargeSnapshotTest {
 
     private static void fill(MatriarchServer leader) throws IOException {
         Random random = new Random(1);
-        try (BlockingClient client = new BlockingClient(leader.clientPort(), SESSION_MILLIS)) {
+        try (RawSession client = RawSession.open(leader.clientPort(), SESSION_MILLIS)) {
             int unanswered = 0;
             for (int i = 0; i < NODES; i++) {
                 byte[] data = new byte[NODE_BYTES];
                 random.nextBytes(data);
                 client.send(create("/n" + i, Bytes.wrap(data)));
                 if (++unanswered > 50) {
-                    client.receive();
+                    client.receiveOk();
                     unanswered--;
                 }
             }
             for (; unanswered > 0; unanswered--) {
-                client.receive();
+                client.receiveOk();
             }
         }
     }
 
     /** New znodes, and new data for some old ones, before and behind the place that a snapshot has reached. */
     private void write(int port) {
-        try (BlockingClient client = new BlockingClient(port, SESSION_MILLIS)) {
+        try (RawSession client = RawSession.open(port, SESSION_MILLIS)) {
             while (!isOver.get()) {
                 long began = System.nanoTime();
                 int number = written.get();
-                client.ask(create("/w" + number, Bytes.utf8("v" + number)));
-                client.ask(new Request.SetData("/n" + number * 7919L % NODES / 8 * 8, Bytes.utf8("new " + number), -1));
+                client.call(create("/w" + number, Bytes.utf8("v" + number)));
+                client.call(
+                        new Request.SetData("/n" + number * 7919L % NODES / 8 * 8, Bytes.utf8("new " + number), -1));
                 client.ping();
                 longestPauseNanos.accumulateAndGet(System.nanoTime() - began, Math::max);
                 written.incrementAndGet();
@@ -253,9 +255,9 @@ class LargeSnapshotTest {
         int nodes = leader.status().nodeCount();
         assertThat(nodes).isGreaterThan(NODES + written.get());
         for (MatriarchServer server : servers) {
-            try (BlockingClient client = new BlockingClient(server.clientPort(), SESSION_MILLIS)) {
-                client.ask(new Request.Sync("/"));
-                client.ask(new Request.Exists("/w" + (written.get() - 1), false));
+            try (RawSession client = RawSession.open(server.clientPort(), SESSION_MILLIS)) {
+                client.call(new Request.Sync("/"));
+                client.call(new Request.Exists("/w" + (written.get() - 1), false));
             }
             assertThat(server.status().nodeCount()).isEqualTo(nodes);
             assertThat(server.treeDigest()).isEqualTo(digest);

@@ -2,6 +2,7 @@ package io.matriarch.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.harness.client.RawSession;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.AdminSettings;
 import io.matriarch.server.config.MemberConfig;
@@ -101,10 +102,10 @@ class MetricsAgainstApacheTest {
     }
 
     private static void use(MatriarchServer server) throws IOException {
-        try (BlockingClient client = new BlockingClient(server.clientPort(), 20_000)) {
+        try (RawSession client = RawSession.open(server.clientPort(), 20_000)) {
             String path = "/of" + server.config().self();
-            client.ask(new Request.Create(OpCode.CREATE, path, Bytes.EMPTY, Acl.OPEN, 0, Request.Create.NO_TTL));
-            client.ask(new Request.GetData(path, false));
+            client.call(new Request.Create(OpCode.CREATE, path, Bytes.EMPTY, Acl.OPEN, 0, Request.Create.NO_TTL));
+            client.call(new Request.GetData(path, false));
         }
     }
 

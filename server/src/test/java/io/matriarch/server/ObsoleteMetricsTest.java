@@ -3,6 +3,7 @@ package io.matriarch.server;
 import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.harness.client.RawSession;
 import io.matriarch.harness.ensemble.FourLetterWord;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.MemberConfig;
@@ -75,10 +76,10 @@ class ObsoleteMetricsTest {
 
     @Test
     void aDeletedNamespaceLosesItsSeriesUntilItIsCreatedAgain() throws IOException {
-        try (BlockingClient client = new BlockingClient(leader.clientPort(), 40_000)) {
+        try (RawSession client = RawSession.open(leader.clientPort(), 40_000)) {
             createAndRead(client, "/kept");
             createAndRead(client, "/gone");
-            client.ask(new Request.Delete("/gone", -1));
+            client.call(new Request.Delete("/gone", -1));
             await().untilAsserted(() -> assertThat(mntr()).doesNotContain("_gone_"));
             createAndRead(client, "/gone");
             assertThat(mntr().lines())
@@ -90,9 +91,9 @@ class ObsoleteMetricsTest {
         }
     }
 
-    private static void createAndRead(BlockingClient client, String path) throws IOException {
-        client.ask(new Request.Create(OpCode.CREATE, path, Bytes.EMPTY, Acl.OPEN, 0, Request.Create.NO_TTL));
-        client.ask(new Request.GetData(path, false));
+    private static void createAndRead(RawSession client, String path) throws IOException {
+        client.call(new Request.Create(OpCode.CREATE, path, Bytes.EMPTY, Acl.OPEN, 0, Request.Create.NO_TTL));
+        client.call(new Request.GetData(path, false));
     }
 
     /** Introduces an observer to the leader, and waits for the first byte of the response. */

@@ -3,6 +3,7 @@ package io.matriarch.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import io.matriarch.harness.client.RawSession;
 import io.matriarch.harness.ensemble.FourLetterWord;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.ServerConfig;
@@ -57,16 +58,16 @@ class OperationCountsTest {
     }
 
     static void sendRequests(int port) throws IOException {
-        try (BlockingClient first = new BlockingClient(port, 30_000)) {
+        try (RawSession first = RawSession.open(port, 30_000)) {
             for (Request request : succeeding()) {
-                first.ask(request);
+                first.call(request);
             }
             for (Request request : failing()) {
-                assertThatIOException().isThrownBy(() -> first.ask(request)).withMessageContaining("failed");
+                assertThatIOException().isThrownBy(() -> first.call(request)).withMessageContaining("failed");
             }
             first.ping();
-            try (BlockingClient resumed = first.reconnect()) {
-                resumed.ask(new Request.CloseSession());
+            try (RawSession resumed = first.resume()) {
+                resumed.call(new Request.CloseSession());
             }
         }
     }

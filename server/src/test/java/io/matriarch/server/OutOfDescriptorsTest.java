@@ -3,6 +3,7 @@ package io.matriarch.server;
 import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.harness.client.RawSession;
 import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.harness.process.ChildProcess;
 import io.matriarch.harness.process.ProcessCommand;
@@ -49,12 +50,12 @@ class OutOfDescriptorsTest {
                 .arguments(config.toString())
                 .wrappedIn(List.of("sh", "-c", "ulimit -n " + LIMIT + "; exec \"$0\" \"$@\""))
                 .start()) {
-            BlockingClient writer = connect(port);
+            RawSession writer = connect(port);
             for (int i = 0; i < 2 * LIMIT; i++) {
                 idle.add(new Socket(InetAddress.getLoopbackAddress(), port));
             }
             for (int i = 0; i < 200; i++) {
-                writer.ask(new Request.Create(OpCode.CREATE, "/n" + i, Bytes.EMPTY, Acl.OPEN, 0, 0));
+                writer.call(new Request.Create(OpCode.CREATE, "/n" + i, Bytes.EMPTY, Acl.OPEN, 0, 0));
             }
             assertThat(server.awaitLine("refused a connection from 127.0.0.1"))
                     .contains(LIMIT + " file descriptors", "ulimit -n");
@@ -67,9 +68,9 @@ class OutOfDescriptorsTest {
     }
 
     /** The server may need a moment to start, and later to notice that there is room again. */
-    private static BlockingClient connect(int port) {
+    private static RawSession connect(int port) {
         return await().atMost(Duration.ofMinutes(2))
                 .ignoreExceptionsMatching(e -> e instanceof EOFException || e instanceof SocketException)
-                .until(() -> new BlockingClient(port, 30_000), Objects::nonNull);
+                .until(() -> RawSession.open(port, 30_000), Objects::nonNull);
     }
 }

@@ -2,6 +2,7 @@ package io.matriarch.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.harness.client.RawSession;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.wire.Bytes;
@@ -35,8 +36,8 @@ class OversizedZnodesTest {
     private void write(int sizeBytes) throws Exception {
         try (MatriarchServer server = MatriarchServer.start(config(100_000))) {
             assertThat(server.awaitServing(Duration.ofSeconds(30))).isTrue();
-            try (BlockingClient client = new BlockingClient(server.clientPort(), 30_000)) {
-                client.ask(new Request.SetData("/", Bytes.wrap(new byte[sizeBytes]), -1));
+            try (RawSession client = RawSession.open(server.clientPort(), 30_000)) {
+                client.call(new Request.SetData("/", Bytes.wrap(new byte[sizeBytes]), -1));
             }
         }
     }

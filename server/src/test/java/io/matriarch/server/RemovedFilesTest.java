@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.matriarch.harness.await.Await;
+import io.matriarch.harness.client.RawSession;
 import io.matriarch.harness.process.ProcessCommand;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.wire.Bytes;
+import io.matriarch.wire.client.Reply;
 import io.matriarch.wire.client.Request;
+import io.matriarch.wire.client.Response;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,10 +48,10 @@ class RemovedFilesTest {
                 .build();
     }
 
-    private static String ask(MatriarchServer server, Request request) throws Exception {
+    private static Reply ask(MatriarchServer server, Request request) throws Exception {
         assertThat(server.awaitServing(Duration.ofSeconds(60))).isTrue();
-        try (BlockingClient client = new BlockingClient(server.clientPort(), 30_000)) {
-            return client.ask(request).asUtf8();
+        try (RawSession client = RawSession.open(server.clientPort(), 30_000)) {
+            return client.call(request);
         }
     }
 
@@ -62,7 +65,10 @@ class RemovedFilesTest {
 
     private void assertServes(String value) throws Exception {
         try (MatriarchServer server = MatriarchServer.start(config)) {
-            assertThat(ask(server, new Request.GetData("/", false))).contains(value);
+            assertThat(ask(server, new Request.GetData("/", false)).body())
+                    .isInstanceOfSatisfying(
+                            Response.Data.class,
+                            reply -> assertThat(reply.data()).isEqualTo(Bytes.utf8(value)));
         }
     }
 

@@ -3,6 +3,7 @@ package io.matriarch.server;
 import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.harness.client.RawSession;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.internal.host.CoreSetup;
@@ -35,7 +36,7 @@ class ReportedValuesTest {
                 MatriarchServer server = MatriarchServer.start(config("standaloneEnabled=false\nelectionAlg=1\n"
                         + "initLimit=10\nsyncLimit=5\nserver.7=127.0.0.1:" + ports.next() + ":" + ports.next()))) {
             assertThat(server.awaitServing(Duration.ofSeconds(30))).isTrue();
-            new BlockingClient(server.clientPort(), 30_000).close();
+            RawSession.open(server.clientPort(), 30_000).close();
             assertThat(word(server, "srvr")).containsPattern("Proposal sizes last/min/max: \\d+/\\d+/\\d+\n");
             ObjectName own = new ObjectName("org.apache.ZooKeeperService:name0=ReplicatedServer_id7,name1=replica.7");
             // The beans are registered on another thread, possibly after the server starts serving.

@@ -4,18 +4,18 @@ import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.matriarch.harness.client.RawSession;
 import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.ConfigException;
 import io.matriarch.server.config.KeyStoreFile;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.tls.Certificates;
-import io.matriarch.wire.Bytes;
 import io.matriarch.wire.client.Request;
+import io.matriarch.wire.client.Response;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -66,7 +66,10 @@ class SecurePortInLineTest {
         start(configure(member + ";" + secure + "\n" + stores()));
 
         assertThat(server.clientPort()).isEqualTo(-1);
-        assertThat(text(overTls(securePort).ask(new Request.GetData("/zookeeper/config", false))))
+        assertThat(overTls(securePort)
+                        .call(new Request.GetData("/zookeeper/config", false), Response.Data.class)
+                        .data()
+                        .asUtf8())
                 .contains(member + ";" + secure + "\n");
     }
 
@@ -85,13 +88,13 @@ class SecurePortInLineTest {
     void reconfigurationMovesTheSecurePort_andClosesThePlaintextPort() throws Exception {
         Path file = configure(member + plain + ";" + secure + "\nsecureClientPort=" + securePort + "\n" + stores());
         start(file);
-        BlockingClient plaintext = new BlockingClient(plainPort, TIMEOUT_MILLIS);
+        RawSession plaintext = RawSession.open(plainPort, TIMEOUT_MILLIS);
         int movedPort = FreePorts.next();
 
-        overTls(securePort).ask(new Request.Reconfig(member + ";127.0.0.1:" + movedPort, null, null, -1));
+        overTls(securePort).call(new Request.Reconfig(member + ";127.0.0.1:" + movedPort, null, null, -1));
 
         await().until(() -> isOpen(movedPort) && !isOpen(securePort) && !isOpen(plainPort));
-        assertThatThrownBy(() -> plaintext.ask(new Request.Exists("/", false))).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> plaintext.call(new Request.Exists("/", false))).isInstanceOf(IOException.class);
         server.close();
         start(file);
         assertThat(server.secureClientPort()).isEqualTo(movedPort);
@@ -123,16 +126,12 @@ class SecurePortInLineTest {
         assertThat(server.awaitServing(Duration.ofSeconds(20))).isTrue();
     }
 
-    private static BlockingClient overTls(int port) throws Exception {
-        return new BlockingClient(
+    private static RawSession overTls(int port) throws Exception {
+        return RawSession.open(
                 Certificates.context(key, trust)
                         .getSocketFactory()
                         .createSocket(InetAddress.getLoopbackAddress(), port),
                 TIMEOUT_MILLIS);
-    }
-
-    private static String text(Bytes reply) {
-        return new String(reply.toByteArray(), StandardCharsets.ISO_8859_1);
     }
 
     private static boolean isOpen(int port) {

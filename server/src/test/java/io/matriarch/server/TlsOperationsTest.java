@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
+import io.matriarch.harness.client.RawSession;
 import io.matriarch.harness.tls.KeyStores;
 import io.matriarch.harness.tls.TestIdentity;
 import io.matriarch.junit.VerifyTier;
@@ -225,9 +226,9 @@ class TlsOperationsTest {
         TestIdentity ann = removed.issue("ann", 10);
         try (Socket ofAnn = connect(server.secureClientPort(), ann);
                 Socket ofAnnOverHttps = connect(server.adminPort(), ann);
-                BlockingClient bob = new BlockingClient(connect(server.secureClientPort(), own), 40_000);
+                RawSession bob = RawSession.open(connect(server.secureClientPort(), own), 40_000);
                 Socket ofBobOverHttps = connect(server.adminPort(), own)) {
-            new BlockingClient(ofAnn, 40_000).ask(new Request.GetData("/", false));
+            RawSession.open(ofAnn, 40_000).call(new Request.GetData("/", false));
             assertThat(List.of(probe(ofAnnOverHttps), probe(ofBobOverHttps))).allMatch(line -> line.contains(" 200 "));
 
             Files.writeString(dir.resolve("ca.pem"), ca.certificatePem());
@@ -235,7 +236,7 @@ class TlsOperationsTest {
             assertThat(ofAnn.getInputStream().read()).isEqualTo(-1);
             assertThat(ofAnnOverHttps.getInputStream().read()).isEqualTo(-1);
             assertThat(new String[] {nextLine(), nextLine()}).allMatch(line -> line.contains("reloaded"));
-            assertThat(bob.ask(new Request.GetData("/", false)).length()).isPositive();
+            assertThat(bob.call(new Request.GetData("/", false)).body()).isNotNull();
             assertThat(probe(ofBobOverHttps)).contains(" 200 ");
         }
     }
@@ -244,8 +245,8 @@ class TlsOperationsTest {
     void expiringClientCertificate_isReportedWithoutItsSubjectToStrangers() throws Exception {
         start(SECURE + "admin.enableServer=true\nadmin.serverPort=0\nadmin.serverAddress=127.0.0.1\n");
         TestIdentity ann = ca.issue("ann", TestIdentity.newKeys("EC"), -360, 5);
-        try (BlockingClient client = new BlockingClient(connect(server.secureClientPort(), ann), 40_000)) {
-            client.ask(new Request.GetData("/", false));
+        try (RawSession client = RawSession.open(connect(server.secureClientPort(), ann), 40_000)) {
+            client.call(new Request.GetData("/", false));
             URI metrics = URI.create("http://127.0.0.1:" + server.adminPort() + "/metrics");
             assertThat(HttpClient.newHttpClient()
                             .send(HttpRequest.newBuilder(metrics).build(), BodyHandlers.ofString())

@@ -2,6 +2,7 @@ package io.matriarch.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.harness.client.RawSession;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.storage.ForwardingFileSystem;
@@ -36,9 +37,9 @@ class WindowsFileRulesTest {
         for (int start = 0; start < 2; start++) {
             try (MatriarchServer server = MatriarchServer.startOn(files, null, config)) {
                 server.awaitServing(Duration.ofSeconds(30));
-                try (BlockingClient client = new BlockingClient(server.clientPort(), 30_000)) {
+                try (RawSession client = RawSession.open(server.clientPort(), 30_000)) {
                     for (int i = 0; i < 20; i++) {
-                        client.ask(new Request.SetData("/", Bytes.utf8("v" + i), -1));
+                        client.call(new Request.SetData("/", Bytes.utf8("v" + i), -1));
                     }
                 }
             }

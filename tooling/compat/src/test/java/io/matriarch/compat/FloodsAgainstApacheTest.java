@@ -2,16 +2,14 @@ package io.matriarch.compat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.harness.client.RawConnection;
 import io.matriarch.harness.ensemble.EnsembleOptions;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.ensemble.FourLetterWord;
 import io.matriarch.harness.ensemble.ServerProcess;
 import io.matriarch.junit.VerifyTier;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
-import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -27,7 +25,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Timeout(120)
 @VerifyTier
 class FloodsAgainstApacheTest {
-    private static final int HANDSHAKE_BYTES = 45;
     private static final int TOKENS = 5;
     private static final int LARGE_BYTES = 10_000;
 
@@ -51,16 +48,14 @@ class FloodsAgainstApacheTest {
                 "tokens",
                 options -> options.withSetting("connection_throttle_tokens", String.valueOf(TOKENS))
                         .withSetting("connection_throttle_fill_time", "600000"))) {
-            List<Socket> clients = new ArrayList<>();
+            List<RawConnection> clients = new ArrayList<>();
             int served = 0;
             for (int i = 0; i < 2 * TOKENS; i++) {
-                Socket client = new Socket(
-                        server.clientAddress().getAddress(),
-                        server.clientAddress().getPort());
+                RawConnection client = new RawConnection(server.clientAddress());
                 clients.add(client);
-                served += isServed(client) ? 1 : 0;
+                served += client.openSession(10_000) == null ? 0 : 1;
             }
-            for (Socket client : clients) {
+            for (RawConnection client : clients) {
                 client.close();
             }
             assertThat(served).as("%s", server).isEqualTo(TOKENS);
@@ -70,22 +65,6 @@ class FloodsAgainstApacheTest {
             assertThat(metric(server, "zk_max_connection_token_deficit"))
                     .as("%s", server)
                     .isEqualTo(TOKENS);
-        }
-    }
-
-    private static boolean isServed(Socket client) throws IOException {
-        DataOutputStream out = new DataOutputStream(client.getOutputStream());
-        out.writeInt(HANDSHAKE_BYTES);
-        out.writeInt(0);
-        out.writeLong(0);
-        out.writeInt(10_000);
-        out.writeLong(0);
-        out.writeInt(16);
-        out.write(new byte[17]);
-        try {
-            return new DataInputStream(client.getInputStream()).readInt() > 0;
-        } catch (IOException closed) {
-            return false;
         }
     }
 

@@ -6,6 +6,8 @@ import io.matriarch.harness.client.RawConnection;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.ensemble.ServerProcess;
+import io.matriarch.wire.Bytes;
+import io.matriarch.wire.client.ConnectRequest;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -74,7 +76,9 @@ class LogAnswersMatrix {
         matriarch("disconnected from " + session, ADDRESS);
         matriarch("expired " + session, ADDRESS, "4000 ms", "connection: ");
         try (RawConnection late = new RawConnection(ensemble.leader().clientAddress())) {
-            late.sendConnect(0, 4000, client.getSessionId(), client.getSessionPasswd(), false);
+            late.send(new ConnectRequest(
+                            0, 0, 4000, client.getSessionId(), Bytes.wrap(client.getSessionPasswd()), false, false)
+                    .encode());
             both("Invalid session", session, ADDRESS);
         }
     }
@@ -83,7 +87,7 @@ class LogAnswersMatrix {
         InetSocketAddress address = ensemble.leader().clientAddress();
         try (RawConnection ahead = new RawConnection(address);
                 RawConnection large = new RawConnection(address)) {
-            ahead.sendConnect(0x900000001L, 4000, 0, new byte[16], false);
+            ahead.send(new ConnectRequest(0, 0x900000001L, 4000, 0, Bytes.wrap(new byte[16]), false, false).encode());
             both("Refusing session", "0x900000001", ADDRESS);
             large.openSession(30_000);
             large.sendRaw(out -> out.writeInt(3_000_000));

@@ -3,6 +3,8 @@ package io.matriarch.compat;
 import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.harness.client.RawSession;
+import io.matriarch.harness.client.Writes;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.ServerProcess;
 import io.matriarch.junit.VerifyTier;
@@ -141,8 +143,8 @@ class ReconnectTest {
         EnsembleProcess ensemble = SERVERS.ensemble();
         RecordingWatcher watcher = new RecordingWatcher();
         ZooKeeper observer = Clients.connect(ensemble.connectString(), watcher);
-        try (SilentSession silent = SilentSession.open(ensemble.server(1).clientAddress(), 4000)) {
-            silent.createEphemeral("/silent");
+        try (RawSession silent = RawSession.open(ensemble.server(1).clientAddress(), 4000)) {
+            silent.call(Writes.create("/silent", Writes.EPHEMERAL));
             sync(observer);
             assertThat(observer.exists("/silent", true).getEphemeralOwner()).isEqualTo(silent.id());
             await().atMost(Clients.SERVING_BOUND)

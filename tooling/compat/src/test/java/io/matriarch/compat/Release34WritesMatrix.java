@@ -3,13 +3,15 @@ package io.matriarch.compat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.matriarch.harness.client.RawConnection;
+import io.matriarch.harness.client.RawSession;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.ensemble.ServerProcess;
+import io.matriarch.wire.Acl;
+import io.matriarch.wire.Bytes;
 import io.matriarch.wire.client.OpCode;
+import io.matriarch.wire.client.Request;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.zookeeper.CreateMode;
@@ -31,7 +33,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Timeout(300)
 class Release34WritesMatrix {
-    private static final int MULTI_XID = 7;
 
     @RegisterExtension
     static final Servers SERVERS = Servers.onDemand();
@@ -108,29 +109,9 @@ class Release34WritesMatrix {
 
     /** ZooKeeper's client in C puts a create2 into a multi, the one in Java a create. */
     private static void createInMulti(ServerProcess server, String path) throws IOException {
-        try (RawConnection client = new RawConnection(server.clientAddress())) {
-            client.openSession(Clients.SESSION_TIMEOUT_MILLIS);
-            client.send(fields -> {
-                fields.writeInt(MULTI_XID);
-                fields.writeInt(OpCode.MULTI);
-                fields.writeInt(OpCode.CREATE2);
-                fields.writeBoolean(false);
-                fields.writeInt(-1);
-                RawConnection.writeString(fields, path);
-                fields.writeInt(0); // data
-                fields.writeInt(1);
-                fields.writeInt(ZooDefs.Perms.ALL);
-                RawConnection.writeString(fields, "world");
-                RawConnection.writeString(fields, "anyone");
-                fields.writeInt(0); // flags
-                fields.writeInt(-1);
-                fields.writeBoolean(true);
-                fields.writeInt(-1);
-            });
-            ByteBuffer reply = ByteBuffer.wrap(client.receive());
-            assertThat(reply.getInt()).isEqualTo(MULTI_XID);
-            assertThat(reply.getLong()).isPositive();
-            assertThat(reply.getInt()).as("error").isZero();
+        try (RawSession client = RawSession.open(server.clientAddress(), Clients.SESSION_TIMEOUT_MILLIS)) {
+            Request create2 = new Request.Create(OpCode.CREATE2, path, Bytes.EMPTY, Acl.OPEN, 0, Request.Create.NO_TTL);
+            assertThat(client.call(new Request.Multi(List.of(create2))).zxid()).isPositive();
         }
     }
 }

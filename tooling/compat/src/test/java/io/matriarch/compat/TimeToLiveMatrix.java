@@ -3,7 +3,8 @@ package io.matriarch.compat;
 import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.compat.session.FrameClient;
+import io.matriarch.compat.session.Outcomes;
+import io.matriarch.harness.client.RawSession;
 import io.matriarch.harness.ensemble.EnsembleOptions;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
@@ -91,10 +92,9 @@ class TimeToLiveMatrix {
         alone.startAll();
         alone.awaitServing(Clients.SERVING_BOUND);
         List<String> answers = new ArrayList<>();
-        try (FrameClient client = new FrameClient(alone.server(1))) {
-            client.opens(false);
+        try (RawSession client = RawSession.open(alone.server(1).clientAddress(), 10_000)) {
             for (Request request : requests()) {
-                answers.add(request + " -> " + client.asks(request));
+                answers.add(request + " -> " + Outcomes.replies(client, request));
             }
         } finally {
             alone.close();

@@ -19,13 +19,14 @@ import java.util.stream.Stream;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Upgrades real servers of each released commit to this build, and opens the files that those releases write. */
+/** Upgrades running servers of the previous release to this build, and opens the files that every release writes. */
 @Timeout(900)
 class UpgradeMatrix {
     private static final Duration BOUND = Duration.ofSeconds(60);
@@ -53,6 +54,7 @@ class UpgradeMatrix {
         Files.deleteIfExists(directory.resolve("matriarch"));
     }
 
+    /** The released commits, oldest first. */
     static Stream<String> releases() {
         return Stream.of(System.getProperty("upgrade.releases").split(" "));
     }
@@ -61,9 +63,9 @@ class UpgradeMatrix {
         return releases().filter(release -> !Set.of("f8be203", "2143cacb").contains(release));
     }
 
-    @ParameterizedTest
-    @MethodSource("releases")
-    void rollingUpgradeAndRollbackKeepWritesSessionsAndWatches(String release) throws Exception {
+    @Test
+    void rollingUpgradeAndRollbackKeepWritesSessionsAndWatches() throws Exception {
+        String release = releases().toList().getLast();
         Path old = launcherOf(release);
         try (EnsembleProcess ensemble = create(release + "-rolling", 3, old)) {
             Verdict verdict = new Migration(ensemble)

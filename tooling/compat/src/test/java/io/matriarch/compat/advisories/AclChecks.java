@@ -1,9 +1,11 @@
 package io.matriarch.compat.advisories;
 
-import static io.matriarch.compat.advisories.WireSession.grant;
-import static io.matriarch.compat.advisories.WireSession.setData;
+import static io.matriarch.compat.advisories.Users.grant;
+import static io.matriarch.harness.client.Writes.setData;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.harness.client.RawSession;
+import io.matriarch.harness.client.Writes;
 import io.matriarch.harness.ensemble.ServerProcess;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Permission;
@@ -12,6 +14,7 @@ import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.client.Reply;
 import io.matriarch.wire.client.Request;
 import io.matriarch.wire.client.Response;
+import io.matriarch.wire.client.WatchEvent;
 import java.io.IOException;
 import java.util.List;
 import org.apache.zookeeper.CreateMode;
@@ -29,20 +32,20 @@ final class AclChecks {
     private AclChecks() {}
 
     static void pendingAclAppliesToLaterWrites(TestedProduct product) throws IOException {
-        try (WireSession client = new WireSession(product.shared())) {
+        try (RawSession client = Users.anonymous(product.shared())) {
             for (int round = 0; round < ROUNDS; round++) {
                 String path = "/pending" + round;
-                client.require(WireSession.create(path, Acl.OPEN));
-                client.require(WireSession.create(path + "/old", Acl.OPEN));
-                List<Reply> replies = client.pipeline(List.of(
+                client.call(Writes.create(path, Acl.OPEN));
+                client.call(Writes.create(path + "/old", Acl.OPEN));
+                List<Reply> replies = client.attemptAll(List.of(
                         new Request.SetAcl(path, Acl.READ, -1),
                         setData(path, "late"),
-                        WireSession.create(path + "/new", Acl.OPEN),
+                        Writes.create(path + "/new", Acl.OPEN),
                         new Request.Delete(path + "/old", -1),
                         new Request.Multi(List.of(setData(path, "late"))),
                         new Request.SetAcl(path, Acl.OPEN, -1)));
                 assertThat(replies.get(0).err()).isZero();
-                assertThat(client.require(new Request.Exists(path, false)).body())
+                assertThat(client.call(new Request.Exists(path, false)).body())
                         .isInstanceOfSatisfying(
                                 Response.StatOnly.class,
                                 found -> assertThat(List.of(
@@ -58,10 +61,10 @@ final class AclChecks {
     static void clientCannotDeleteContainer(TestedProduct product) throws Exception {
         ServerProcess server = product.shared();
         List<Acl> acl = List.of(grant(Permission.ALL, OWNER));
-        try (WireSession owner = WireSession.of(server, OWNER)) {
-            owner.require(WireSession.create("/kept", acl));
-            owner.require(WireSession.create("/kept/znode", acl));
-            owner.require(new Request.Create(
+        try (RawSession owner = Users.session(server, OWNER)) {
+            owner.call(Writes.create("/kept", acl));
+            owner.call(Writes.create("/kept/znode", acl));
+            owner.call(new Request.Create(
                     OpCode.CREATE_CONTAINER,
                     "/kept/container",
                     null,
@@ -71,12 +74,12 @@ final class AclChecks {
             for (String path : List.of("/kept/znode", "/kept/container")) {
                 Request delete = new Request.DeleteContainer(path);
                 for (Request request : List.of(delete, new Request.Multi(List.of(delete)))) {
-                    try (WireSession stranger = new WireSession(server)) {
-                        stranger.send(request);
+                    try (RawSession stranger = Users.anonymous(server)) {
+                        stranger.attempt(request);
                     }
                 }
-                owner.require(new Request.Sync("/"));
-                assertThat(owner.send(new Request.Exists(path, false)).err())
+                owner.call(new Request.Sync("/"));
+                assertThat(owner.attempt(new Request.Exists(path, false)).err())
                         .as("%s after a client's deleteContainer", path)
                         .isZero();
             }
@@ -85,15 +88,15 @@ final class AclChecks {
 
     static void restoredWatchesRespectAcls(TestedProduct product) throws Exception {
         ServerProcess server = product.shared();
-        try (WireSession owner = WireSession.of(server, OWNER);
-                WireSession stranger = new WireSession(server)) {
-            owner.require(WireSession.create("/restored-secret", List.of(grant(Permission.ALL, OWNER))));
-            owner.require(WireSession.create("/restored-open", Acl.OPEN));
+        try (RawSession owner = Users.session(server, OWNER);
+                RawSession stranger = Users.anonymous(server)) {
+            owner.call(Writes.create("/restored-secret", List.of(grant(Permission.ALL, OWNER))));
+            owner.call(Writes.create("/restored-open", Acl.OPEN));
             List<String> paths = List.of("/restored-secret", "/restored-open");
-            stranger.require(new Request.SetWatches(0, paths, paths, paths, List.of(), List.of(), false));
-            stranger.require(new Request.SetWatches(0, paths, paths, paths, paths, paths, true));
-            owner.require(setData("/restored-secret", "changed"));
-            assertThat(stranger.eventPaths())
+            stranger.call(new Request.SetWatches(0, paths, paths, paths, List.of(), List.of(), false));
+            stranger.call(new Request.SetWatches(0, paths, paths, paths, paths, paths, true));
+            owner.call(setData("/restored-secret", "changed"));
+            assertThat(eventPaths(stranger))
                     .as("the events of restored watches")
                     .containsOnly("/restored-open");
         }
@@ -102,17 +105,17 @@ final class AclChecks {
     static void persistentWatchesRespectAcls(TestedProduct product) throws Exception {
         ServerProcess server = product.shared();
         List<Acl> secret = List.of(grant(Permission.ALL, OWNER));
-        try (WireSession owner = WireSession.of(server, OWNER);
-                WireSession stranger = new WireSession(server)) {
-            owner.require(WireSession.create("/watched", Acl.OPEN));
-            stranger.require(new Request.AddWatch("/watched", PERSISTENT_RECURSIVE));
-            stranger.require(new Request.AddWatch("/watched/secret", PERSISTENT));
-            owner.require(WireSession.create("/watched/secret", secret));
-            owner.require(WireSession.create("/watched/secret/child", secret));
-            owner.require(setData("/watched/secret", "changed"));
-            owner.require(new Request.Delete("/watched/secret/child", -1));
-            owner.require(WireSession.create("/watched/open", Acl.OPEN));
-            assertThat(stranger.eventPaths())
+        try (RawSession owner = Users.session(server, OWNER);
+                RawSession stranger = Users.anonymous(server)) {
+            owner.call(Writes.create("/watched", Acl.OPEN));
+            stranger.call(new Request.AddWatch("/watched", PERSISTENT_RECURSIVE));
+            stranger.call(new Request.AddWatch("/watched/secret", PERSISTENT));
+            owner.call(Writes.create("/watched/secret", secret));
+            owner.call(Writes.create("/watched/secret/child", secret));
+            owner.call(setData("/watched/secret", "changed"));
+            owner.call(new Request.Delete("/watched/secret/child", -1));
+            owner.call(Writes.create("/watched/open", Acl.OPEN));
+            assertThat(eventPaths(stranger))
                     .as("the events of persistent watches")
                     .containsOnly("/watched/open");
         }
@@ -123,17 +126,23 @@ final class AclChecks {
         Acl administrator = grant(Permission.ALL, OWNER);
         String digest = String.valueOf(administrator.id().id());
         Request getAcl = new Request.GetAcl("/digests");
-        try (WireSession owner = WireSession.of(server, OWNER);
-                WireSession reader = WireSession.of(server, "reader");
-                WireSession stranger = new WireSession(server)) {
-            owner.require(WireSession.create("/digests", List.of(administrator, grant(Permission.READ, "reader"))));
-            assertThat(String.valueOf(owner.require(getAcl).body())).contains(digest);
-            assertThat(String.valueOf(reader.require(getAcl).body()))
+        try (RawSession owner = Users.session(server, OWNER);
+                RawSession reader = Users.session(server, "reader");
+                RawSession stranger = Users.anonymous(server)) {
+            owner.call(Writes.create("/digests", List.of(administrator, grant(Permission.READ, "reader"))));
+            assertThat(String.valueOf(owner.call(getAcl).body())).contains(digest);
+            assertThat(String.valueOf(reader.call(getAcl).body()))
                     .as("the ACL as a reader sees it")
                     .doesNotContain(digest);
-            assertThat(stranger.send(getAcl).err())
+            assertThat(stranger.attempt(getAcl).err())
                     .as("getACL without a permission")
                     .isEqualTo(ErrorCode.NO_AUTH);
         }
+    }
+
+    /** Returns the paths of the events for all changes so far. A server sends an event before any later reply. */
+    private static List<String> eventPaths(RawSession session) throws IOException {
+        session.call(new Request.Sync("/"));
+        return session.events().stream().map(WatchEvent::path).toList();
     }
 }

@@ -1,10 +1,11 @@
 package io.matriarch.compat.advisories;
 
-import static io.matriarch.compat.advisories.WireSession.grant;
+import static io.matriarch.compat.advisories.Users.grant;
 import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.compat.Clients;
+import io.matriarch.harness.client.RawSession;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.wire.Acl;
@@ -31,16 +32,16 @@ final class AdminChecks {
     static void backupNeedsEveryPermission(TestedProduct product) throws Exception {
         int port = FreePorts.next();
         try (EnsembleProcess standalone = start(product, "admin-permissions", port);
-                WireSession owner = WireSession.of(standalone.server(1), "owner")) {
-            String[] operator = {"Authorization", "digest " + WireSession.credentialsOf("operator")};
+                RawSession owner = Users.session(standalone.server(1), "owner")) {
+            String[] operator = {"Authorization", "digest " + Users.credentialsOf("operator")};
             byte[] snapshot = snapshot(port, operator).body();
             for (int missing : PERMISSIONS) {
-                owner.require(rootAcl(grant(Permission.ALL & ~missing, "operator")));
+                owner.call(rootAcl(grant(Permission.ALL & ~missing, "operator")));
                 assertThat(List.of(snapshot(port, operator).statusCode(), restore(port, snapshot, operator)))
                         .as("snapshot and restore without the permission %s", Permission.letters(missing))
                         .containsOnly(FORBIDDEN);
             }
-            owner.require(rootAcl(grant(Permission.ALL, "operator")));
+            owner.call(rootAcl(grant(Permission.ALL, "operator")));
             assertThat(List.of(snapshot(port, operator).statusCode(), restore(port, snapshot, operator)))
                     .containsOnly(OK);
         }
@@ -50,13 +51,13 @@ final class AdminChecks {
     static void forwardedAddressIsIgnored(TestedProduct product) throws Exception {
         int port = FreePorts.next();
         try (EnsembleProcess standalone = start(product, "admin-forwarded", port);
-                WireSession owner = WireSession.of(standalone.server(1), "owner")) {
+                RawSession owner = Users.session(standalone.server(1), "owner")) {
             String[] headers = {"Authorization", "ip", "X-Forwarded-For", "192.0.2.7"};
-            owner.require(rootAcl(new Acl(Permission.ALL, new Id("ip", "192.0.2.7"))));
+            owner.call(rootAcl(new Acl(Permission.ALL, new Id("ip", "192.0.2.7"))));
             assertThat(snapshot(port, headers).statusCode())
                     .as("a snapshot for a forwarded address")
                     .isEqualTo(FORBIDDEN);
-            owner.require(rootAcl(new Acl(Permission.ALL, new Id("ip", "127.0.0.1"))));
+            owner.call(rootAcl(new Acl(Permission.ALL, new Id("ip", "127.0.0.1"))));
             assertThat(snapshot(port, headers).statusCode()).isEqualTo(OK);
         }
     }

@@ -1,9 +1,11 @@
 package io.matriarch.compat.advisories;
 
-import static io.matriarch.compat.advisories.WireSession.setData;
 import static io.matriarch.harness.await.Await.await;
+import static io.matriarch.harness.client.Writes.setData;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.harness.client.RawSession;
+import io.matriarch.harness.client.Writes;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.ServerProcess;
 import io.matriarch.wire.Acl;
@@ -45,22 +47,22 @@ final class AvailabilityChecks {
         try (EnsembleProcess standalone = product.start(
                 "deep", options -> options.withJvmFlag(SMALL_STACK).withSetting("snapCount", "3000"))) {
             ServerProcess server = standalone.server(1);
-            try (WireSession client = new WireSession(server)) {
+            try (RawSession client = Users.anonymous(server)) {
                 for (int depth = 0; depth < DEPTH; depth += BATCH) {
-                    client.pipeline(IntStream.rangeClosed(depth + 1, depth + BATCH)
-                            .mapToObj(level -> WireSession.create("/d".repeat(level), Acl.OPEN))
+                    client.attemptAll(IntStream.rangeClosed(depth + 1, depth + BATCH)
+                            .mapToObj(level -> Writes.create("/d".repeat(level), Acl.OPEN))
                             .toList());
                 }
                 long completeZxid =
-                        client.require(setData("/d".repeat(DEPTH), "leaf")).zxid();
+                        client.call(setData("/d".repeat(DEPTH), "leaf")).zxid();
                 await("a snapshot of the whole tree").until(() -> {
-                    client.pipeline(Collections.nCopies(BATCH, setData("/d", "")));
+                    client.attemptAll(Collections.nCopies(BATCH, setData("/d", "")));
                     return hasSnapshotSince(server, completeZxid) || !server.isAlive();
                 });
             }
             assertRestarts(server);
-            try (WireSession client = new WireSession(server)) {
-                assertThat(client.send(new Request.Exists("/d".repeat(DEPTH), false))
+            try (RawSession client = Users.anonymous(server)) {
+                assertThat(client.attempt(new Request.Exists("/d".repeat(DEPTH), false))
                                 .err())
                         .as("the deepest znode")
                         .isZero();
@@ -79,17 +81,17 @@ final class AvailabilityChecks {
     static void multiReadIsBounded(TestedProduct product) throws IOException {
         try (EnsembleProcess standalone =
                         product.start("multi-read", options -> options.withHeapMegabytes(HEAP_MEGABYTES));
-                WireSession client = new WireSession(standalone.server(1))) {
+                RawSession client = Users.anonymous(standalone.server(1))) {
             Request read = new Request.GetData("/large", false);
-            client.require(WireSession.create("/large", Bytes.wrap(new byte[LARGE_ZNODE_BYTES]), Acl.OPEN));
-            int error = client.send(new Request.MultiRead(Collections.nCopies(LARGE_READS, read)))
+            client.call(Writes.create("/large", Bytes.wrap(new byte[LARGE_ZNODE_BYTES]), Acl.OPEN, Writes.PERSISTENT));
+            int error = client.attempt(new Request.MultiRead(Collections.nCopies(LARGE_READS, read)))
                     .err();
             assertThat(error)
                     .as(
                             "the result of an oversized multiRead; the log has %s",
                             TestedProduct.throwablesOf(standalone.server(1)))
                     .isEqualTo(ErrorCode.BAD_ARGUMENTS);
-            client.require(new Request.MultiRead(List.of(read, read)));
+            client.call(new Request.MultiRead(List.of(read, read)));
         }
     }
 
@@ -98,16 +100,16 @@ final class AvailabilityChecks {
         try (EnsembleProcess standalone =
                 product.start("quotas", options -> options.withSetting("enforceQuota", "true"))) {
             ServerProcess server = standalone.server(1);
-            try (WireSession client = new WireSession(server)) {
+            try (RawSession client = Users.anonymous(server)) {
                 for (Request request : malformedQuotaRequests()) {
-                    assertThat(client.send(request).err())
+                    assertThat(client.attempt(request).err())
                             .as("the result of %s; the log has %s", request, TestedProduct.throwablesOf(server))
                             .isNotIn(ErrorCode.CONNECTION_LOSS, ErrorCode.MARSHALLING_ERROR, ErrorCode.SYSTEM_ERROR);
                 }
             }
             assertRestarts(server);
-            try (WireSession client = new WireSession(server)) {
-                client.require(WireSession.create("/after", Acl.OPEN));
+            try (RawSession client = Users.anonymous(server)) {
+                client.call(Writes.create("/after", Acl.OPEN));
             }
         }
     }
@@ -117,23 +119,23 @@ final class AvailabilityChecks {
         for (String znode : QUOTA_ZNODES) {
             for (String text : MALFORMED_QUOTAS) {
                 String app = "/app" + requests.size();
-                requests.add(WireSession.create(app, Acl.OPEN));
-                requests.add(WireSession.create(QUOTAS + app, Acl.OPEN));
-                QUOTA_ZNODES.forEach(each ->
-                        requests.add(WireSession.create(QUOTAS + app + each, Bytes.utf8("count=9,bytes=9"), Acl.OPEN)));
+                requests.add(Writes.create(app, Acl.OPEN));
+                requests.add(Writes.create(QUOTAS + app, Acl.OPEN));
+                QUOTA_ZNODES.forEach(each -> requests.add(Writes.create(
+                        QUOTAS + app + each, Bytes.utf8("count=9,bytes=9"), Acl.OPEN, Writes.PERSISTENT)));
                 requests.add(setData(QUOTAS + app + znode, text));
-                requests.add(WireSession.create(app + "/child", Acl.OPEN));
+                requests.add(Writes.create(app + "/child", Acl.OPEN));
                 requests.add(new Request.SetData(QUOTAS + app + znode, null, -1));
                 requests.add(setData(app, "data"));
                 requests.add(new Request.Delete(QUOTAS + app + znode, -1));
-                requests.add(WireSession.create(QUOTAS + app + znode, Bytes.utf8(text), Acl.OPEN));
+                requests.add(Writes.create(QUOTAS + app + znode, Bytes.utf8(text), Acl.OPEN, Writes.PERSISTENT));
                 requests.add(new Request.Delete(app + "/child", -1));
             }
             // These paths name no znode that the quota could apply to.
             for (String parent : List.of(QUOTAS, "/zookeeper")) {
-                requests.add(WireSession.create(parent + znode, Acl.OPEN));
+                requests.add(Writes.create(parent + znode, Acl.OPEN));
                 requests.add(new Request.Delete(parent + znode, -1));
-                requests.add(WireSession.create(parent + znode, Acl.OPEN));
+                requests.add(Writes.create(parent + znode, Acl.OPEN));
             }
         }
         return requests;

@@ -1,10 +1,12 @@
 package io.matriarch.compat.advisories;
 
-import static io.matriarch.compat.advisories.WireSession.grant;
+import static io.matriarch.compat.advisories.Users.grant;
 import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.compat.Clients;
+import io.matriarch.harness.client.RawSession;
+import io.matriarch.harness.client.Writes;
 import io.matriarch.harness.ensemble.FourLetterWord;
 import io.matriarch.harness.ensemble.ServerProcess;
 import io.matriarch.wire.Acl;
@@ -26,8 +28,8 @@ final class DisclosureChecks {
     static void clientTextCreatesNoLogLine(TestedProduct product) throws IOException {
         ServerProcess server = product.shared();
         String text = "west\n" + FORGED_LINE + "\r" + FORGED_LINE;
-        try (WireSession client = new WireSession(server)) {
-            assertThat(client.send(new Request.Auth(0, "ensemble", Bytes.utf8(text)))
+        try (RawSession client = Users.anonymous(server)) {
+            assertThat(client.attempt(new Request.Auth(0, "ensemble", Bytes.utf8(text)))
                             .err())
                     .isNotZero();
         }
@@ -39,11 +41,11 @@ final class DisclosureChecks {
     static void clientTextCreatesNoAuditField(TestedProduct product) throws Exception {
         ServerProcess server = product.shared();
         String name = "ann\t" + FORGED_FIELD + "\n" + FORGED_FIELD;
-        try (WireSession named = WireSession.of(server, name);
-                WireSession client = new WireSession(server)) {
-            named.require(WireSession.create("/audited", Acl.OPEN));
-            client.require(new Request.SetAcl("/audited", List.of(grant(Permission.ALL, name)), -1));
-            client.require(WireSession.create("/audited-last", Acl.OPEN));
+        try (RawSession named = Users.session(server, name);
+                RawSession client = Users.anonymous(server)) {
+            named.call(Writes.create("/audited", Acl.OPEN));
+            client.call(new Request.SetAcl("/audited", List.of(grant(Permission.ALL, name)), -1));
+            client.call(Writes.create("/audited-last", Acl.OPEN));
         }
         List<String> fields = linesAfter(server, "znode=/audited-last").stream()
                 .flatMap(line -> Stream.of(line.split("\t", -1)))

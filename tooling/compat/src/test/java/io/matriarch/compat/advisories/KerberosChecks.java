@@ -2,6 +2,7 @@ package io.matriarch.compat.advisories;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.harness.client.RawSession;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.ServerProcess;
 import io.matriarch.harness.kerberos.KerberosRealm;
@@ -45,21 +46,21 @@ final class KerberosChecks {
 
     private static List<String> identitiesAfterLogin(ServerProcess server, Subject subject, String authorizationId)
             throws Exception {
-        try (WireSession client = new WireSession(server)) {
+        try (RawSession client = Users.anonymous(server)) {
             Subject.callAs(subject, () -> logIn(client, authorizationId));
-            return client.send(new Request.WhoAmI()).body() instanceof Response.WhoAmI who
+            return client.attempt(new Request.WhoAmI()).body() instanceof Response.WhoAmI who
                     ? who.ids().stream().map(id -> String.valueOf(id.id())).toList()
                     : List.of();
         }
     }
 
-    private static boolean logIn(WireSession client, String authorizationId) throws IOException {
+    private static boolean logIn(RawSession client, String authorizationId) throws IOException {
         SaslClient mechanism = Sasl.createSaslClient(
                 new String[] {"GSSAPI"}, authorizationId, "zookeeper", "127.0.0.1", Map.of(), null);
         byte[] challenge = new byte[0];
         while (!mechanism.isComplete()) {
             byte[] token = mechanism.evaluateChallenge(challenge);
-            Reply reply = client.send(new Request.Sasl(Bytes.wrap(token == null ? new byte[0] : token)));
+            Reply reply = client.attempt(new Request.Sasl(Bytes.wrap(token == null ? new byte[0] : token)));
             if (!(reply.body() instanceof Response.SaslToken next)) {
                 return false;
             }

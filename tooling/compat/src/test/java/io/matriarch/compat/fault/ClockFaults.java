@@ -7,8 +7,9 @@ import static org.assertj.core.api.Assertions.offset;
 import io.matriarch.compat.Clients;
 import io.matriarch.compat.RecordingWatcher;
 import io.matriarch.compat.Servers;
-import io.matriarch.compat.SilentSession;
 import io.matriarch.compat.history.JudgedClients;
+import io.matriarch.harness.client.RawSession;
+import io.matriarch.harness.client.Writes;
 import io.matriarch.harness.ensemble.EnsembleOptions;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.FourLetterWord;
@@ -172,10 +173,10 @@ class ClockFaults {
         List<StandingLine> before = StandingLine.ofAll(ensemble);
         for (Duration ahead : JUMPS) {
             String path = "/" + who + ahead.toSeconds();
-            try (SilentSession silent = SilentSession.open(ensemble.leader().clientAddress(), SESSION_MILLIS)) {
+            try (RawSession silent = RawSession.open(ensemble.leader().clientAddress(), SESSION_MILLIS)) {
                 // Its last word is under way from now on; a session's time begins anew when that arrives.
                 long silentNanos = System.nanoTime();
-                silent.createEphemeral(path);
+                silent.call(Writes.create(path, Writes.EPHEMERAL));
                 jumping.forEach(machine -> machine.clockAhead(ahead));
                 assertJumped(jumping, ahead, ensemble);
                 judged.awaitReplies(REPLIES);

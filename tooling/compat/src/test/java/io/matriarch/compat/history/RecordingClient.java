@@ -7,7 +7,6 @@ import io.matriarch.sim.history.Call;
 import io.matriarch.sim.history.ClientHistory;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
-import io.matriarch.wire.client.ClientRequest;
 import io.matriarch.wire.client.ConnectRequest;
 import io.matriarch.wire.client.ConnectResponse;
 import io.matriarch.wire.client.OpCode;
@@ -208,7 +207,7 @@ final class RecordingClient implements Runnable {
                     request instanceof Request.GetData get && !get.watch() ? sync : null);
             sync = isFresh && request instanceof Request.Sync ? call : null;
             open.add(call);
-            connection.send(new ClientRequest(xid, request.opcode(), request.encode()).encode());
+            connection.send(xid, request);
         }
         while (!open.isEmpty()) {
             byte[] frame = connection.receive();

@@ -1,54 +1,35 @@
 package io.matriarch.compat.login;
 
-import io.matriarch.harness.client.RawConnection;
+import io.matriarch.harness.client.RawSession;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Id;
-import io.matriarch.wire.client.OpCode;
+import io.matriarch.wire.client.ErrorCode;
 import io.matriarch.wire.client.Reply;
 import io.matriarch.wire.client.Request;
 import io.matriarch.wire.client.Response;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import javax.security.sasl.SaslClient;
 import javax.security.sasl.SaslException;
 import org.jspecify.annotations.Nullable;
 
 /** One client with a session, whose every reply is seen, in short form: the error code, and what is worth knowing of the body. */
 final class LoginConnection implements AutoCloseable {
-    private final RawConnection connection;
+    private final RawSession session;
 
     LoginConnection(InetSocketAddress server) throws IOException {
-        connection = new RawConnection(server);
-        connection.openSession(10_000);
+        session = RawSession.open(server, 10_000);
     }
 
-    /** Sends a request, and waits for its reply. */
-    String ask(Request request) throws IOException {
-        try {
-            send(request);
-        } catch (SocketException closed) {
-            return "closed";
-        }
-        return heard(request.opcode());
-    }
-
-    void send(Request request) throws IOException {
-        connection.send(request);
-    }
-
-    /** The next reply; "closed" if there is none. */
-    String heard(int opcode) throws IOException {
-        Reply reply = receive(opcode);
-        return reply == null ? "closed" : text(reply);
-    }
-
-    private @Nullable Reply receive(int opcode) throws IOException {
-        byte[] frame = connection.receive();
-        return frame == null ? null : Reply.decode(opcode, Bytes.wrap(frame));
+    /** Sends the requests in one packet, and returns their replies. A reply that never arrives is "closed". */
+    String ask(Request... requests) throws IOException {
+        return session.attemptAll(List.of(requests)).stream()
+                .map(LoginConnection::text)
+                .collect(Collectors.joining(", then "));
     }
 
     /** Adds an identity by an auth packet. */
@@ -66,10 +47,9 @@ final class LoginConnection implements AutoCloseable {
         List<String> replies = new ArrayList<>();
         byte[] token = client.hasInitialResponse() ? client.evaluateChallenge(new byte[0]) : new byte[0];
         while (token != null) {
-            send(new Request.Sasl(Bytes.wrap(token)));
-            Reply reply = receive(OpCode.SASL);
-            replies.add(reply == null ? "closed" : text(reply));
-            Bytes answer = reply != null && reply.body() instanceof Response.SaslToken sasl ? sasl.token() : null;
+            Reply reply = session.attempt(new Request.Sasl(Bytes.wrap(token)));
+            replies.add(text(reply));
+            Bytes answer = reply.body() instanceof Response.SaslToken sasl ? sasl.token() : null;
             if (answer == null) {
                 break;
             }
@@ -85,6 +65,9 @@ final class LoginConnection implements AutoCloseable {
     }
 
     private static String text(Reply reply) {
+        if (reply.xid() == 0 && reply.err() == ErrorCode.CONNECTION_LOSS) {
+            return "closed";
+        }
         String zxid = reply.zxid() == 0 ? "" : " with a zxid";
         String body = "";
         if (reply.body() instanceof Response.SaslToken sasl) {
@@ -107,6 +90,6 @@ final class LoginConnection implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        connection.close();
+        session.close();
     }
 }

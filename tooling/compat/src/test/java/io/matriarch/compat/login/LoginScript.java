@@ -105,11 +105,11 @@ final class LoginScript {
         step("a read", c -> c.ask(new Request.Exists("/", false)));
         step("a ping", c -> c.ask(new Request.Ping()));
         step("the end of a session", c -> c.ask(new Request.CloseSession()));
-        step("a write, and a read behind it", c -> {
-            c.send(create("/first", List.of(new Acl(ALL, new Id("world", "anyone")))));
-            c.send(new Request.Exists("/first", false));
-            return c.heard(OpCode.CREATE) + ", then " + c.heard(OpCode.EXISTS);
-        });
+        step(
+                "a write, and a read behind it",
+                c -> c.ask(
+                        create("/first", List.of(new Acl(ALL, new Id("world", "anyone")))),
+                        new Request.Exists("/first", false)));
     }
 
     private void accessLists() {

@@ -1,5 +1,6 @@
 package io.matriarch.compat.overload;
 
+import io.matriarch.harness.client.RejectedException;
 import io.matriarch.harness.proxy.ClientProxy;
 import io.matriarch.wire.client.ErrorCode;
 import io.matriarch.wire.client.OpCode;

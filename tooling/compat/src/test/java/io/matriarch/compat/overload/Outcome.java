@@ -1,5 +1,6 @@
 package io.matriarch.compat.overload;
 
+import io.matriarch.harness.client.RejectedException;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.util.concurrent.TimeoutException;

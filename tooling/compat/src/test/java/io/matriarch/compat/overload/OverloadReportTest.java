@@ -2,6 +2,7 @@ package io.matriarch.compat.overload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.harness.client.RejectedException;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.wire.client.ErrorCode;
 import io.matriarch.wire.client.OpCode;

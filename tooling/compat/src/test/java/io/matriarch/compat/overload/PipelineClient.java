@@ -1,14 +1,13 @@
 package io.matriarch.compat.overload;
 
 import io.matriarch.harness.client.RawConnection;
-import io.matriarch.wire.Bytes;
-import io.matriarch.wire.JuteReader;
-import io.matriarch.wire.client.ConnectRequest;
-import io.matriarch.wire.client.ConnectResponse;
+import io.matriarch.harness.client.RawSession;
+import io.matriarch.harness.client.RejectedException;
 import io.matriarch.wire.client.ErrorCode;
 import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.client.Reply;
 import io.matriarch.wire.client.Request;
+import io.matriarch.wire.client.Response;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -17,43 +16,31 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 
 /**
- * A session that pipelines requests and decodes only the start of each response, so that it needs less CPU than the server. Only {@link
+ * A client of a trial, which keeps its session across connections and pipelines requests without decoding their responses. Only {@link
  * #disconnect} is thread-safe.
  */
 final class PipelineClient {
     /** ZooKeeper retains its last 500 transactions. Larger multis would exhaust its heap and weaken the control. */
     private static final int BATCH_BYTES = 8192;
 
-    private static final int ERROR_AT = 12;
-    private static final int CHILD_COUNT_AT = Reply.HEADER_BYTES + 56;
     private static final int MULTI_HEADER_BYTES = 9;
     private static final int SMALL_SOCKET_BUFFER_BYTES = 16_384;
-
-    /** Shared by all threads, because its content is never used. */
-    private static final byte[] DISCARDED = new byte[128 << 10];
 
     private final InetSocketAddress server;
     private final InetAddress source;
     private final Executor threads;
     private final int deadlineMillis;
     private final int sessionMillis;
-    private final ByteBuffer start = ByteBuffer.allocate(4096);
-    private final Queue<Integer> opcodes = new ConcurrentLinkedQueue<>();
     private volatile Socket socket = new Socket();
-    private RawConnection connection;
-    private ConnectResponse session = ConnectResponse.expired(true);
-    private int lastXid;
-    private int lastOpcode;
-    private long events;
-    private long responseBytes;
+    private RawSession session;
+    private boolean hasSession;
+    private long earlierEvents;
 
     PipelineClient(
             InetSocketAddress server, InetAddress source, Executor threads, int deadlineMillis, int sessionMillis) {
@@ -80,24 +67,28 @@ final class PipelineClient {
             next.bind(new InetSocketAddress(source, 0));
         }
         next.connect(server, deadlineMillis);
-        connection = new RawConnection(next);
-        opcodes.clear();
-        lastXid = 0;
-        ConnectResponse response = connection.connect(
-                new ConnectRequest(0, 0, sessionMillis, session.sessionId(), session.passwd(), true, false));
-        if (response == null) {
-            throw new RejectedException(OpCode.CREATE_SESSION, ErrorCode.CONNECTION_LOSS);
+        RawConnection connection = new RawConnection(next);
+        try {
+            RawSession connected = hasSession ? session.resume(connection) : RawSession.open(connection, sessionMillis);
+            earlierEvents = session == null ? 0 : events();
+            session = connected;
+            hasSession = true;
+        } catch (RejectedException e) {
+            if (e.error() != ErrorCode.SESSION_EXPIRED) {
+                throw e;
+            }
+            hasSession = false;
         }
-        session = response;
-        return hasSession();
+        return hasSession;
     }
 
     long events() {
-        return events;
+        return earlierEvents + session.eventCount();
     }
 
+    /** Returns the size of the responses on the current connection. */
     long responseBytes() {
-        return responseBytes;
+        return session.replyBytes();
     }
 
     /** Returns the socket, for a client that transfers parts of frames. */
@@ -105,15 +96,9 @@ final class PipelineClient {
         return socket;
     }
 
-    /** Sends a request without waiting for its response. */
-    void send(Request request) throws IOException {
-        opcodes.add(request.opcode());
-        connection.send(request);
-    }
-
     /** Returns the error code of the response. */
     int attempt(Request request) throws IOException {
-        send(request);
+        session.send(request);
         return receive();
     }
 
@@ -125,34 +110,24 @@ final class PipelineClient {
         }
     }
 
-    /** Lists children. The session must not have watches. */
     List<String> children(String path) throws IOException {
-        connection.send(Requests.list(path));
-        lastXid++;
-        JuteReader response = new JuteReader(Bytes.wrap(connection.read()));
-        response.seek(ERROR_AT);
-        int error = response.readInt();
-        if (error != ErrorCode.OK) {
-            throw new RejectedException(OpCode.GET_CHILDREN, error);
-        }
-        return response.readStrings("children");
+        return session.call(Requests.list(path), Response.Children.class).names();
     }
 
     int childCount(String path) throws IOException {
-        call(new Request.Exists(path, false));
-        return start.getInt(CHILD_COUNT_AT);
+        return session.call(new Request.Exists(path, false), Response.StatOnly.class)
+                .stat()
+                .numChildren();
     }
 
     /** Starts to send requests from another thread, which blocks while the server does not read. */
     CompletableFuture<Void> startSending(int count, IntFunction<Request> requests) {
-        RawConnection current = connection;
+        RawSession current = session;
         return CompletableFuture.runAsync(
                 () -> {
                     try {
                         for (int i = 0; i < count; i++) {
-                            Request request = requests.apply(i);
-                            opcodes.add(request.opcode());
-                            current.enqueue(request);
+                            current.enqueue(requests.apply(i));
                         }
                         current.flush();
                     } catch (IOException closed) {
@@ -175,7 +150,7 @@ final class PipelineClient {
             for (int i = 0; i < count; i++) {
                 int error = receive();
                 if (error != ErrorCode.OK && !isExpected.test(error) && rejection == null) {
-                    rejection = new RejectedException(lastOpcode, error);
+                    rejection = new RejectedException(session.lastOpcode(), error);
                 }
             }
         } catch (IOException | RuntimeException e) {
@@ -199,17 +174,13 @@ final class PipelineClient {
 
     /** Reads until this session has received {@code count} events. No request may be in flight. */
     void awaitEvents(long count) throws IOException {
-        while (events < count) {
-            if (!readEvent()) {
-                throw new IllegalStateException("response " + start.getInt(0) + " has no request");
-            }
-        }
+        session.awaitEvents(count - earlierEvents);
     }
 
     /** Closes the session, on a new connection if necessary. */
     void closeSession() throws IOException {
         // A server also closes the connection if it is already closing the session.
-        for (int attempt = 0; hasSession(); attempt++) {
+        for (int attempt = 0; hasSession; attempt++) {
             if (attempt == 5) {
                 throw new RejectedException(OpCode.CLOSE_SESSION, ErrorCode.CONNECTION_LOSS);
             }
@@ -239,9 +210,9 @@ final class PipelineClient {
 
     private void tryClose() throws SocketTimeoutException {
         try {
-            if ((!socket.isClosed() && opcodes.isEmpty()) || connect(Pace.HEALTHY)) {
+            if ((!socket.isClosed() && session.isIdle()) || connect(Pace.HEALTHY)) {
                 call(new Request.CloseSession());
-                session = ConnectResponse.expired(true);
+                hasSession = false;
             }
         } catch (SocketTimeoutException e) {
             throw e;
@@ -250,39 +221,17 @@ final class PipelineClient {
         }
     }
 
-    private boolean hasSession() {
-        return session.timeoutMillis() > 0;
-    }
-
-    /** Reads a frame and returns whether it is an event. */
-    private boolean readEvent() throws IOException {
-        int length = connection.readUpTo(start.array(), DISCARDED);
-        start.limit(Math.min(length, start.capacity()));
-        if (start.getInt(0) == Reply.XID_WATCH) {
-            events++;
-            return true;
-        }
-        responseBytes += length;
-        return false;
-    }
-
+    /** Returns the error code of the next response, or that of its failed operation if it is a multi. */
     private int receive() throws IOException {
-        while (readEvent()) {
-            // Events are only counted.
-        }
-        lastOpcode = opcodes.remove();
-        lastXid++;
-        int xid = start.getInt(0);
-        if (xid > 0 && xid != lastXid) {
-            throw new IllegalStateException("received response " + xid + " instead of " + lastXid);
-        }
-        int error = start.getInt(ERROR_AT);
-        boolean isFailedMulti =
-                error == ErrorCode.OK && lastOpcode == OpCode.MULTI && start.getInt(Reply.HEADER_BYTES) == OpCode.ERROR;
-        return isFailedMulti ? multiError() : error;
+        int error = session.skipReply();
+        ByteBuffer start = session.replyStart();
+        boolean isFailedMulti = error == ErrorCode.OK
+                && session.lastOpcode() == OpCode.MULTI
+                && start.getInt(Reply.HEADER_BYTES) == OpCode.ERROR;
+        return isFailedMulti ? multiError(start) : error;
     }
 
-    private int multiError() {
+    private static int multiError(ByteBuffer start) {
         for (int at = Reply.HEADER_BYTES + MULTI_HEADER_BYTES;
                 at + Integer.BYTES <= start.limit();
                 at += MULTI_HEADER_BYTES + Integer.BYTES) {

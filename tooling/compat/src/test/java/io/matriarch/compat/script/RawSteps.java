@@ -1,6 +1,12 @@
 package io.matriarch.compat.script;
 
 import io.matriarch.harness.client.RawConnection;
+import io.matriarch.harness.client.Writes;
+import io.matriarch.wire.Bytes;
+import io.matriarch.wire.client.ConnectRequest;
+import io.matriarch.wire.client.ConnectResponse;
+import io.matriarch.wire.client.OpCode;
+import io.matriarch.wire.client.Request;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -12,12 +18,7 @@ import java.util.StringJoiner;
 
 /** What only bytes can try: CLIENT-2 to CLIENT-4, CLIENT-6.1, CLIENT-7. */
 final class RawSteps {
-    private static final int PING = 11;
-    private static final int EXISTS = 3;
-    private static final int CREATE = 1;
-    private static final int SET_WATCHES = 101;
-    private static final int CLOSE_SESSION = -11;
-    private static final byte[] NO_PASSWORD = new byte[16];
+    private static final Bytes NO_PASSWORD = Bytes.wrap(new byte[ConnectResponse.PASSWORD_BYTES]);
 
     private RawSteps() {}
 
@@ -47,44 +48,43 @@ final class RawSteps {
 
     private static void handshakes(Map<String, Exchange> all) {
         all.put("N12: with the readOnly byte", (c, s) -> {
-            c.sendConnect(0, 10_000, 0, NO_PASSWORD, true);
+            c.send(new ConnectRequest(0, 0, 10_000, 0, NO_PASSWORD, true, false).encode());
             return session(c.receive());
         });
         all.put("N12: without it", (c, s) -> {
-            c.sendConnect(0, 10_000, 0, NO_PASSWORD, false);
+            c.send(new ConnectRequest(0, 0, 10_000, 0, NO_PASSWORD, false, false).encode());
             return session(c.receive());
         });
         all.put("with an empty password", (c, s) -> {
-            c.sendConnect(0, 10_000, 0, new byte[0], true);
+            c.send(new ConnectRequest(0, 0, 10_000, 0, Bytes.EMPTY, true, false).encode());
             return session(c.receive());
         });
         all.put("N1: a short timeout", (c, s) -> session(c.openSession(1)));
         all.put("N1: a long timeout", (c, s) -> session(c.openSession(3_600_000)));
         all.put("N1: a negative timeout", (c, s) -> session(c.openSession(-1)));
         all.put("N10: a client that saw the future", (c, s) -> {
-            c.sendConnect(Long.MAX_VALUE, 10_000, 0, NO_PASSWORD, true);
+            c.send(new ConnectRequest(0, Long.MAX_VALUE, 10_000, 0, NO_PASSWORD, true, false).encode());
             return session(c.receive());
         });
         all.put("N3: a session nobody knows", (c, s) -> {
-            c.sendConnect(0, 10_000, 0x123456789L, NO_PASSWORD, true);
+            c.send(new ConnectRequest(0, 0, 10_000, 0x123456789L, NO_PASSWORD, true, false).encode());
             return session(c.receive()) + (c.isClosedByServer() ? ", closed" : "");
         });
         all.put("N3: the wrong password", (c, s) -> {
             byte[] opened = c.openSession(10_000);
             try (RawConnection thief = new RawConnection(s)) {
-                thief.sendConnect(0, 10_000, ByteBuffer.wrap(opened).getLong(8), new byte[16], true);
+                thief.send(
+                        new ConnectRequest(0, 0, 10_000, ByteBuffer.wrap(opened).getLong(8), NO_PASSWORD, true, false)
+                                .encode());
                 return session(thief.receive()) + (thief.isClosedByServer() ? ", closed" : "");
             }
         });
         all.put("N2: resumed with the right password", (c, s) -> {
-            byte[] opened = c.openSession(10_000);
-            ByteBuffer first = ByteBuffer.wrap(opened);
-            byte[] password = new byte[16];
-            first.get(20, password);
+            ConnectResponse first = ConnectResponse.decode(Bytes.wrap(c.openSession(10_000)));
             try (RawConnection again = new RawConnection(s)) {
-                again.sendConnect(0, 20_000, first.getLong(8), password, true);
+                again.send(new ConnectRequest(0, 0, 20_000, first.sessionId(), first.passwd(), true, false).encode());
                 byte[] resumed = again.receive();
-                boolean isSame = resumed != null && ByteBuffer.wrap(resumed).getLong(8) == first.getLong(8);
+                boolean isSame = resumed != null && ByteBuffer.wrap(resumed).getLong(8) == first.sessionId();
                 return session(resumed)
                         + (isSame ? ", the same" : ", another")
                         + (c.isClosedByServer() ? ", the old connection closed" : "");
@@ -117,22 +117,22 @@ final class RawSteps {
         });
         all.put("a frame in many pieces", (c, s) -> {
             c.openSession(10_000);
-            for (int piece : new int[] {0, 0, 0, 8, 0, 0, 0, 5, 0, 0, 0, PING}) {
+            for (int piece : new int[] {0, 0, 0, 8, 0, 0, 0, 5, 0, 0, 0, OpCode.PING}) {
                 c.sendRaw(fields -> fields.writeByte(piece));
             }
             return reply(c.receive());
         });
         all.put("a body cut short", (c, s) -> {
             c.openSession(10_000);
-            c.send(header(7, EXISTS));
+            c.send(header(7, OpCode.EXISTS));
             String first = reply(c.receive());
-            c.send(header(8, PING));
+            c.send(header(8, OpCode.PING));
             return first + ", then " + reply(c.receive());
         });
         all.put("a path of a length that is not there", (c, s) -> {
             c.openSession(10_000);
             c.send(fields -> {
-                header(7, EXISTS).write(fields);
+                header(7, OpCode.EXISTS).write(fields);
                 fields.writeInt(1_000_000);
                 fields.writeByte(1);
             });
@@ -143,7 +143,7 @@ final class RawSteps {
     private static void requests(Map<String, Exchange> all) {
         all.put("a ping under another xid", (c, s) -> {
             c.openSession(10_000);
-            c.send(header(5, PING));
+            c.send(header(5, OpCode.PING));
             return reply(c.receive());
         });
         all.put("C5: an unknown operation", (c, s) -> {
@@ -159,34 +159,31 @@ final class RawSteps {
         all.put("bytes after the record are ignored", (c, s) -> {
             c.openSession(10_000);
             c.send(fields -> {
-                exists(5, "/").write(fields);
+                header(5, OpCode.EXISTS).write(fields);
+                fields.write(exists("/").encode().toByteArray());
                 fields.writeLong(42);
             });
             return reply(c.receive());
         });
         all.put("setWatches under a positive xid", (c, s) -> {
             c.openSession(10_000);
-            c.send(fields -> {
-                header(5, SET_WATCHES).write(fields);
-                fields.writeLong(1); // Matriarch's response repeats this zxid (CLIENT-13.7)
-                fields.writeInt(0);
-                fields.writeInt(0);
-                fields.writeInt(0);
-            });
+            // Matriarch's response repeats the request's zxid (CLIENT-13.7).
+            List<String> none = List.of();
+            c.send(5, new Request.SetWatches(1, none, none, none, none, none, false));
             return reply(c.receive());
         });
         all.put("requests sent before the handshake is answered", (c, s) -> {
-            c.sendConnect(0, 10_000, 0, NO_PASSWORD, true);
-            c.send(exists(1, "/"));
-            c.send(exists(2, "/missing"));
+            c.send(new ConnectRequest(0, 0, 10_000, 0, NO_PASSWORD, true, false).encode());
+            c.send(1, exists("/"));
+            c.send(2, exists("/missing"));
             return session(c.receive()) + ", " + reply(c.receive()) + ", " + reply(c.receive());
         });
         all.put("answers in the order of requests, reads behind writes", (c, s) -> {
             c.openSession(10_000);
             StringJoiner replies = new StringJoiner(", ");
             for (int xid = 1; xid <= 3; xid++) {
-                c.send(create(10 * xid, "/raw-" + xid, 0));
-                c.send(exists(10 * xid + 1, "/raw-" + xid));
+                c.send(10 * xid, Writes.create("/raw-" + xid, 0));
+                c.send(10 * xid + 1, exists("/raw-" + xid));
             }
             for (int i = 0; i < 6; i++) {
                 replies.add(reply(c.receive()));
@@ -195,26 +192,26 @@ final class RawSteps {
         });
         all.put("unknown create flags", (c, s) -> {
             c.openSession(10_000);
-            c.send(create(5, "/raw-flags", 9));
+            c.send(5, Writes.create("/raw-flags", 9));
             return reply(c.receive());
         });
         for (String path : List.of("", "foo", "/a//b", "/a/", "/./a", "/a/..", "/\u0001", "/\u007f", "/\ufff0")) {
             all.put("C10: create of '" + path + "'", (c, s) -> {
                 c.openSession(10_000);
-                c.send(create(5, path, 0));
+                c.send(5, Writes.create(path, 0));
                 return reply(c.receive());
             });
         }
         all.put("N7: what follows the end of a session", (c, s) -> {
             c.openSession(10_000);
-            c.send(header(5, CLOSE_SESSION));
-            c.send(create(6, "/raw-never", 0));
+            c.send(header(5, OpCode.CLOSE_SESSION));
+            c.send(6, Writes.create("/raw-never", 0));
             // Apache drops what follows or refuses it with -112, as its threads happen to run (CLIENT-10.4).
             return reply(c.receive()) + (c.isClosedByServer() ? ", closed" : "");
         });
         all.put("N7: it was not carried out", (c, s) -> {
             c.openSession(10_000);
-            c.send(exists(5, "/raw-never"));
+            c.send(5, exists("/raw-never"));
             return reply(c.receive());
         });
     }
@@ -226,25 +223,8 @@ final class RawSteps {
         };
     }
 
-    private static RawConnection.Content exists(int xid, String path) {
-        return fields -> {
-            header(xid, EXISTS).write(fields);
-            RawConnection.writeString(fields, path);
-            fields.writeByte(0);
-        };
-    }
-
-    private static RawConnection.Content create(int xid, String path, int flags) {
-        return fields -> {
-            header(xid, CREATE).write(fields);
-            RawConnection.writeString(fields, path);
-            fields.writeInt(0);
-            fields.writeInt(1);
-            fields.writeInt(31);
-            RawConnection.writeString(fields, "world");
-            RawConnection.writeString(fields, "anyone");
-            fields.writeInt(flags);
-        };
+    private static Request exists(String path) {
+        return new Request.Exists(path, false);
     }
 
     private static String session(byte[] response) {

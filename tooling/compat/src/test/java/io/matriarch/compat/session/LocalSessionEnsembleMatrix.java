@@ -36,7 +36,7 @@ class LocalSessionEnsembleMatrix {
                         .isEqualTo(ORACLE.get(ORACLE.size() - 1));
             }
         }
-        assertThat(ORACLE.get(0)).contains("goes elsewhere -> expired", "goes elsewhere -> resumed");
+        assertThat(ORACLE.get(0)).contains("goes elsewhere -> expired", "goes elsewhere -> granted");
         assertThat(ORACLE.get(1))
                 .contains("is refused an ephemeral znode between writes -> [1 0, 2 -120, 3 -120, 4 0, 5 -101]");
     }

@@ -6,11 +6,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.matriarch.compat.Clients;
 import io.matriarch.compat.RecordingWatcher;
 import io.matriarch.compat.Servers;
+import io.matriarch.harness.client.RawConnection;
+import io.matriarch.harness.client.RawSession;
+import io.matriarch.harness.client.Writes;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.ensemble.FourLetterWord;
 import io.matriarch.harness.ensemble.ServerProcess;
+import io.matriarch.wire.client.ConnectRequest;
 import io.matriarch.wire.client.Request;
+import io.matriarch.wire.client.SessionPassword;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -101,22 +106,22 @@ class ReadOnlyEnsembleMatrix {
 
     private static List<String> asFramesSee(ServerProcess alone) throws IOException {
         List<String> lines = new ArrayList<>();
-        try (FrameClient plain = new FrameClient(alone)) {
-            lines.add("a client that wants to write -> " + plain.opens(false));
-        }
-        try (FrameClient reader = new FrameClient(alone)) {
-            lines.add("a reader -> " + reader.opens(true));
+        lines.add("a client that wants to write -> "
+                + Outcomes.handshake(() -> RawSession.open(alone.clientAddress(), 10_000)));
+        ConnectRequest readOnly = new ConnectRequest(0, 0, 10_000, 0, SessionPassword.of(0), true, true);
+        try (RawSession reader = RawSession.connect(new RawConnection(alone.clientAddress()), readOnly)) {
+            lines.add("a reader -> " + Outcomes.granted(reader));
             // Apache's refusals overtake earlier answers when all is asked at once; so one by one.
             List<Request> requests = List.of(
                     new Request.GetData("/r", true),
                     new Request.SetData("/r", null, -1),
-                    FrameClient.create("/x", 1),
+                    Writes.create("/x", Writes.EPHEMERAL),
                     new Request.Sync("/"),
                     new Request.Multi(List.of(new Request.Delete("/r", -1))),
                     new Request.Exists("/none", true),
                     new Request.CloseSession());
             for (Request request : requests) {
-                lines.add(request.getClass().getSimpleName() + " -> " + reader.asks(request));
+                lines.add(request.getClass().getSimpleName() + " -> " + Outcomes.replies(reader, request));
             }
             lines.add("is closed -> " + reader.isClosedByServer());
         }

@@ -3,6 +3,8 @@ package io.matriarch.compat.session;
 import static io.matriarch.harness.await.Await.await;
 
 import io.matriarch.compat.Clients;
+import io.matriarch.harness.client.RawSession;
+import io.matriarch.harness.client.Writes;
 import io.matriarch.harness.ensemble.FourLetterWord;
 import io.matriarch.harness.ensemble.ServerProcess;
 import io.matriarch.wire.client.Request;
@@ -50,85 +52,99 @@ final class SessionScript {
         lines.add(what + " -> " + outcome);
     }
 
+    private static RawSession open(ServerProcess server) throws IOException {
+        return RawSession.open(server.clientAddress(), 10_000);
+    }
+
+    private static int port(ServerProcess server) {
+        return server.clientAddress().getPort();
+    }
+
     private void staysLocal() throws Exception {
-        long session;
-        try (FrameClient client = new FrameClient(home)) {
-            says("opens", client.opens(false));
-            session = client.sessionId();
+        RawSession session;
+        try (RawSession client = open(home)) {
+            says("opens", Outcomes.granted(client));
+            session = client;
             says("sessions at home", sessions(home, 0, 1));
             says(
                     "writes and reads",
-                    client.asks(
-                            FrameClient.create(root, 0),
-                            FrameClient.create(root + "/a", 0),
+                    Outcomes.replies(
+                            client,
+                            Writes.create(root, Writes.PERSISTENT),
+                            Writes.create(root + "/a", Writes.PERSISTENT),
                             new Request.GetData(root + "/a", false),
-                            new Request.Multi(List.of(FrameClient.create(root + "/b", 0))),
-                            FrameClient.create(root + "/a", 0),
+                            new Request.Multi(List.of(Writes.create(root + "/b", Writes.PERSISTENT))),
+                            Writes.create(root + "/a", Writes.PERSISTENT),
                             new Request.Sync(root),
                             new Request.GetChildren(root, false, false)));
             says("sessions at home", sessions(home, 0, 1));
         }
-        try (FrameClient elsewhere = new FrameClient(other)) {
-            says("goes elsewhere", elsewhere.resumes(session, false));
-        }
-        try (FrameClient again = new FrameClient(home)) {
-            says("comes back", again.resumes(session, false));
-            says("reads", again.asks(new Request.Exists(root + "/b", false)));
-            says("closes behind a write", again.asks(FrameClient.create(root + "/c", 0), new Request.CloseSession()));
+        says("goes elsewhere", Outcomes.handshake(() -> session.resume(port(other))));
+        try (RawSession again = session.resume(port(home))) {
+            says("comes back", Outcomes.granted(again));
+            says("reads", Outcomes.replies(again, new Request.Exists(root + "/b", false)));
+            says(
+                    "closes behind a write",
+                    Outcomes.replies(again, Writes.create(root + "/c", Writes.PERSISTENT), new Request.CloseSession()));
             says("and the connection", again.isClosedByServer());
         }
-        try (FrameClient after = new FrameClient(home)) {
-            says("comes back after its end", after.resumes(session, false));
-        }
+        says("comes back after its end", Outcomes.handshake(() -> session.resume(port(home))));
         says("sessions at home", sessions(home, 0, 0));
     }
 
     private void isUpgradedAndMoves() throws Exception {
-        long session;
-        try (FrameClient client = new FrameClient(home)) {
-            says("opens", client.opens(false));
-            session = client.sessionId();
+        RawSession session;
+        try (RawSession client = open(home)) {
+            says("opens", Outcomes.granted(client));
+            session = client;
             says(
                     "creates an ephemeral znode among others",
-                    client.asks(
-                            FrameClient.create(root + "/d", 0),
-                            FrameClient.create(root + "/e", 1),
+                    Outcomes.replies(
+                            client,
+                            Writes.create(root + "/d", Writes.PERSISTENT),
+                            Writes.create(root + "/e", Writes.EPHEMERAL),
                             new Request.Exists(root + "/e", false),
-                            FrameClient.create(root + "/f", 1),
+                            Writes.create(root + "/f", Writes.EPHEMERAL),
                             new Request.GetData(root + "/f", false)));
             says("sessions at home", sessions(home, 1, 0));
             says("sessions elsewhere", sessions(other, 1, 0));
         }
-        try (FrameClient elsewhere = new FrameClient(other)) {
-            says("goes elsewhere", elsewhere.resumes(session, false));
+        try (RawSession elsewhere = session.resume(port(other))) {
+            says("goes elsewhere", Outcomes.granted(elsewhere));
             says(
                     "finds and makes more",
-                    elsewhere.asks(new Request.Exists(root + "/e", false), FrameClient.create(root + "/g", 1)));
-            says("closes", elsewhere.asks(new Request.CloseSession()));
+                    Outcomes.replies(
+                            elsewhere,
+                            new Request.Exists(root + "/e", false),
+                            Writes.create(root + "/g", Writes.EPHEMERAL)));
+            says("closes", Outcomes.replies(elsewhere, new Request.CloseSession()));
         }
-        try (FrameClient another = new FrameClient(other)) {
-            another.opens(false);
-            says("its ephemeral znodes", another.asks(new Request.Exists(root + "/e", false)));
-            says("a multi upgrades too", another.asks(new Request.Multi(List.of(FrameClient.create(root + "/m", 1)))));
+        try (RawSession another = open(other)) {
+            says("its ephemeral znodes", Outcomes.replies(another, new Request.Exists(root + "/e", false)));
+            says(
+                    "a multi upgrades too",
+                    Outcomes.replies(
+                            another, new Request.Multi(List.of(Writes.create(root + "/m", Writes.EPHEMERAL)))));
             says("sessions elsewhere", sessions(other, 1, 0));
-            says("closes", another.asks(new Request.CloseSession()));
+            says("closes", Outcomes.replies(another, new Request.CloseSession()));
         }
         says("sessions at home", sessions(home, 0, 0));
     }
 
     private void isRefusedEphemerals() throws Exception {
-        try (FrameClient client = new FrameClient(home)) {
-            says("opens", client.opens(false));
+        try (RawSession client = open(home)) {
+            says("opens", Outcomes.granted(client));
             says(
                     "is refused an ephemeral znode between writes",
-                    client.asks(
-                            FrameClient.create(root + "/h", 0),
-                            FrameClient.create(root + "/i", 1),
-                            FrameClient.create("/no/parent", 1),
-                            FrameClient.create(root + "/k", 0),
+                    Outcomes.replies(
+                            client,
+                            Writes.create(root + "/h", Writes.PERSISTENT),
+                            Writes.create(root + "/i", Writes.EPHEMERAL),
+                            Writes.create("/no/parent", Writes.EPHEMERAL),
+                            Writes.create(root + "/k", Writes.PERSISTENT),
                             new Request.Exists(root + "/i", false)));
             says("sessions at home", sessions(home, 0, 1));
-            says("closes", client.asks(new Request.CloseSession()));
+            says("closes", Outcomes.replies(client, new Request.CloseSession()));
         }
     }
 

@@ -6,10 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.compat.Clients;
 import io.matriarch.compat.Servers;
+import io.matriarch.harness.client.RawConnection;
+import io.matriarch.harness.client.RawSession;
 import io.matriarch.harness.ensemble.ChildProcesses;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.ensemble.ServerProcess;
+import io.matriarch.wire.client.ConnectRequest;
+import io.matriarch.wire.client.SessionPassword;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -75,7 +79,7 @@ class SessionSecretEnsembleMatrix {
 
             rollingRestart(Flavor.MATRIARCH, DERIVABLE, SECOND);
             rollingRestart(Flavor.MATRIARCH);
-            assertDerivedPassword("resumed");
+            assertDerivedPassword("granted");
 
             rollingRestart(Flavor.APACHE);
             assertThat(client.getData(POLICY_PATH, false, null)).asString(UTF_8).isEqualTo(POLICY);
@@ -106,7 +110,7 @@ class SessionSecretEnsembleMatrix {
     void aMigratedEnsembleEnablesASecret_andReturnsToZooKeeperInOneStep() throws Exception {
         withSession("migrated", Flavor.APACHE, () -> {
             rollingRestart(Flavor.MATRIARCH);
-            assertDerivedPassword("resumed");
+            assertDerivedPassword("granted");
             rollingRestart(Flavor.MATRIARCH, FIRST, DERIVABLE);
             rollingRestart(Flavor.MATRIARCH, FIRST);
             assertDerivedPassword("closed");
@@ -160,10 +164,11 @@ class SessionSecretEnsembleMatrix {
     }
 
     private void assertDerivedPassword(String outcome) throws IOException {
+        long id = client.getSessionId();
+        ConnectRequest derived = new ConnectRequest(0, 0, 10_000, id, SessionPassword.of(id), true, false);
         for (ServerProcess server : ensemble.servers()) {
-            try (FrameClient other = new FrameClient(server)) {
-                assertThat(other.resumes(client.getSessionId(), false)).isEqualTo(outcome);
-            }
+            assertThat(Outcomes.handshake(() -> RawSession.connect(new RawConnection(server.clientAddress()), derived)))
+                    .isEqualTo(outcome);
         }
         await("the client's return")
                 .atMost(Clients.SERVING_BOUND)

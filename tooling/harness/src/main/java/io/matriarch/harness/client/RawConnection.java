@@ -16,7 +16,6 @@ import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
-import java.nio.charset.StandardCharsets;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -88,6 +87,12 @@ public final class RawConnection implements AutoCloseable {
     /** Sends a request with the next xid, starting at 1. */
     public void send(Request request) throws IOException {
         enqueue(request);
+        flush();
+    }
+
+    /** Sends a request with this xid. */
+    public void send(int xid, Request request) throws IOException {
+        enqueue(xid, request);
         flush();
     }
 
@@ -168,33 +173,15 @@ public final class RawConnection implements AutoCloseable {
         return response == null ? null : ConnectResponse.decode(Bytes.wrap(response));
     }
 
-    /** Sends a ConnectRequest; with or without the trailing readOnly byte that old clients leave out. */
-    public void sendConnect(long lastZxidSeen, int timeoutMillis, long sessionId, byte[] password, boolean hasReadOnly)
-            throws IOException {
-        send(fields -> {
-            fields.writeInt(0);
-            fields.writeLong(lastZxidSeen);
-            fields.writeInt(timeoutMillis);
-            fields.writeLong(sessionId);
-            fields.writeInt(password.length);
-            fields.write(password);
-            if (hasReadOnly) {
-                fields.writeByte(0);
-            }
-        });
-    }
-
     /** Opens a new session and returns the encoded ConnectResponse, or null if the server closed the connection. */
     public byte @Nullable [] openSession(int timeoutMillis) throws IOException {
-        sendConnect(0, timeoutMillis, 0, new byte[16], true);
+        send(newSession(timeoutMillis).encode());
         return receive();
     }
 
-    /** Writes a ustring. */
-    public static void writeString(DataOutputStream fields, String text) throws IOException {
-        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        fields.writeInt(bytes.length);
-        fields.write(bytes);
+    static ConnectRequest newSession(int timeoutMillis) {
+        Bytes password = Bytes.wrap(new byte[ConnectResponse.PASSWORD_BYTES]);
+        return new ConnectRequest(0, 0, timeoutMillis, 0, password, true, false);
     }
 
     @Override

@@ -42,6 +42,7 @@ public final class RawSession implements AutoCloseable {
     private final List<WatchEvent> events = new ArrayList<>();
     private final ByteBuffer start = ByteBuffer.allocate(START_BYTES);
     private int nextXid = 1;
+    private int lastOpcode;
     private long lastZxid;
     private long eventCount;
     private long replyBytes;
@@ -76,8 +77,7 @@ public final class RawSession implements AutoCloseable {
 
     /** Opens a session on a new connection. */
     public static RawSession open(RawConnection connection, int sessionMillis) throws IOException {
-        Bytes password = Bytes.wrap(new byte[ConnectResponse.PASSWORD_BYTES]);
-        return connect(connection, new ConnectRequest(0, 0, sessionMillis, 0, password, true, false));
+        return connect(connection, RawConnection.newSession(sessionMillis));
     }
 
     /**
@@ -198,17 +198,16 @@ public final class RawSession implements AutoCloseable {
 
     /** Returns the next reply, and throws {@link RejectedException} if it has an error. */
     public Reply receiveOk() throws IOException {
-        int opcode = nextOpcode();
         Reply reply = receive();
         if (reply.err() != ErrorCode.OK) {
-            throw new RejectedException(opcode, reply.err());
+            throw new RejectedException(lastOpcode, reply.err());
         }
         return reply;
     }
 
-    /** Returns the opcode of the oldest request in flight. */
-    public int nextOpcode() {
-        return inFlight.element().opcode();
+    /** Returns the opcode of the request that received the last reply. */
+    public int lastOpcode() {
+        return lastOpcode;
     }
 
     /**
@@ -299,6 +298,7 @@ public final class RawSession implements AutoCloseable {
         Sent oldest = inFlight.peek();
         if (oldest != null && oldest.xid() == xid) {
             lastZxid = Math.max(lastZxid, header.getLong(ZXID_AT));
+            lastOpcode = oldest.opcode();
             replyBytes += length;
             return inFlight.remove();
         }
