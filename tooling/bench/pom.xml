@@ -11,12 +11,18 @@
   <name>Matriarch :: bench</name>
   <description>Benchmarks that compare Matriarch with Apache ZooKeeper</description>
 
+  <properties>
+    <commons-statistics.version>1.2</commons-statistics.version>
+  </properties>
+
   <dependencies>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-candidate</artifactId></dependency>
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-harness</artifactId></dependency>
     <dependency><groupId>org.apache.curator</groupId><artifactId>curator-recipes</artifactId></dependency>
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
+    <dependency><groupId>org.apache.commons</groupId><artifactId>commons-statistics-descriptive</artifactId><version>${commons-statistics.version}</version></dependency>
+    <dependency><groupId>org.apache.commons</groupId><artifactId>commons-statistics-interval</artifactId><version>${commons-statistics.version}</version></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <!-- Jackson 2, for the service discovery of the candidate library in the soak. -->

@@ -1,11 +1,9 @@
 package io.matriarch.bench;
 
-import io.matriarch.bench.batch.BatchCommand;
 import io.matriarch.bench.candidates.CandidatesCommand;
 import io.matriarch.bench.candidates.KillsCommand;
 import io.matriarch.bench.commands.CommandsCommand;
 import io.matriarch.bench.compare.CompareCommand;
-import io.matriarch.bench.elections.ElectionsCommand;
 import io.matriarch.bench.fairness.FairnessCommand;
 import io.matriarch.bench.join.JoinCommand;
 import io.matriarch.bench.light.LightBenchmark;
@@ -14,7 +12,6 @@ import io.matriarch.bench.light.LightState;
 import io.matriarch.bench.light.LightTiming;
 import io.matriarch.bench.light.LightTransport;
 import io.matriarch.bench.minority.MinorityCommand;
-import io.matriarch.bench.reconnect.ReconnectCommand;
 import io.matriarch.bench.report.ReportRun;
 import io.matriarch.bench.run.Build;
 import io.matriarch.bench.run.Machine;
@@ -41,7 +38,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -59,16 +55,13 @@ import picocli.CommandLine.Spec;
         name = "bench",
         mixinStandardHelpOptions = true,
         subcommands = {
-            BatchCommand.class,
             CandidatesCommand.class,
             CommandsCommand.class,
             CompareCommand.class,
             FairnessCommand.class,
-            ElectionsCommand.class,
             JoinCommand.class,
             KillsCommand.class,
-            MinorityCommand.class,
-            ReconnectCommand.class
+            MinorityCommand.class
         },
         description = "Benchmarks Matriarch and Apache ZooKeeper on this machine and compares the results.")
 public final class BenchCommand implements Callable<Integer> {
@@ -100,8 +93,8 @@ public final class BenchCommand implements Callable<Integer> {
             description = "Run only these workloads: light-plaintext, light-tls, write-pipelined, write-one-at-a-time,"
                     + " create-pipelined, read-pipelined,"
                     + " read-one-at-a-time, mix-pipelined, mix-one-at-a-time, failover, failover-moved, silence,"
-                    + " hand-over, hand-over-calm (both Matriarch only), cold-start, first-writes-250"
-                    + " to first-writes-1000. A prefix, such as write, selects all that match. The light workloads take 5 minutes"
+                    + " hand-over, hand-over-calm (both Matriarch only), cold-start."
+                    + " A prefix, such as write, selects all that match. The light workloads take 5 minutes"
                     + " each per round, and do not run by default.")
     List<String> only = new ArrayList<>();
 
@@ -112,7 +105,7 @@ public final class BenchCommand implements Callable<Integer> {
     boolean isTls;
 
     @Option(
-            names = {"--flavor", "--flavour"},
+            names = "--flavor",
             paramLabel = "NAME",
             description = "Measure only one implementation: matriarch or apache. No ratio is printed.")
     @Nullable
@@ -157,13 +150,15 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(
             names = "--report",
             paramLabel = "DIR",
-            description = "Run the benchmarks of docs/internals/results.md and write DIR/index.html with charts."
+            description = "Run the benchmarks of docs/internals/results.md and write DIR/report.txt."
                     + " Results already in DIR are reused. Can be combined with --quick, --only, --flavor"
                     + " and --data-dir.")
     @Nullable
     Path report;
 
-    @Option(names = "--full", description = "With --report: run all benchmarks, including curves (30 minutes).")
+    @Option(
+            names = "--full",
+            description = "With --report: also run five servers, large trees and the memory benchmarks.")
     boolean isFull;
 
     @Option(names = "--runs", paramLabel = "N", description = "With --report: runs per benchmark (default 3).")
@@ -185,22 +180,11 @@ public final class BenchCommand implements Callable<Integer> {
     String state;
 
     @Option(
-            names = "--warm-up",
-            paramLabel = "TIME",
-            converter = TimeSpan.OrSeconds.class,
-            description = "Deprecated: use --state aged. Time that the light workload runs in each state before it is"
-                    + " measured (default 0s).")
-    long warmUpMillis;
-
-    @Option(
             names = "--base",
             paramLabel = "COMMIT",
             description = "Also run the light workload on this commit of Matriarch, or a directory with a checkout.")
     @Nullable
     String base;
-
-    @Option(names = "--no-light", description = "Deprecated: the light workload does not run by default.")
-    boolean isLightSkipped;
 
     @Mixin
     WanOptions wan = new WanOptions();
@@ -243,21 +227,12 @@ public final class BenchCommand implements Callable<Integer> {
         if (report == null && !wan.isRequested()) {
             chosen = LightTransport.matching(only);
             require(chosen.isEmpty() || servers == 3, "The light workload has 3 servers: remove --servers " + servers);
-            require(chosen.isEmpty() || !isLightSkipped, "--only selects the light workload: remove --no-light");
-            // In released versions, these options ran the light workload without --only.
-            boolean isImplied = Stream.of("--base", "--warm-up", "--etcd").anyMatch(this::isGiven);
-            if (isImplied && only.isEmpty() && !isTls && !isLightSkipped && servers == 3) {
-                chosen = isQuick ? List.of(LightTransport.PLAINTEXT) : List.of(LightTransport.values());
-            }
         }
-        for (String option : List.of("--base", "--warm-up", "--state")) {
+        for (String option : List.of("--base", "--state")) {
             require(
                     !chosen.isEmpty() || !isGiven(option),
                     option + " applies only to the light workload: select it with --only light");
         }
-        require(
-                warmUpMillis >= 0 && warmUpMillis <= Duration.ofDays(365).toMillis(),
-                "--warm-up must be from 0s to 365d");
         return chosen;
     }
 
@@ -296,7 +271,7 @@ public final class BenchCommand implements Callable<Integer> {
                 flavor == null || etcd != null,
                 etcd,
                 common.rounds(),
-                new LightTiming(Duration.ofMillis(warmUpMillis), isQuick ? QUICK_LIGHT_DURATION : duration, isQuick),
+                new LightTiming(isQuick ? QUICK_LIGHT_DURATION : duration, isQuick),
                 Arrays.stream(serverFlags.split("\\s+"))
                         .filter(flag -> !flag.isEmpty())
                         .toList(),
@@ -332,7 +307,7 @@ public final class BenchCommand implements Callable<Integer> {
                     err.flush();
                 });
         boolean isSuccessful = run.run();
-        err.println("report written to " + directory.resolve("index.html").toAbsolutePath());
+        err.println("report written to " + directory.resolve(ReportRun.REPORT).toAbsolutePath());
         return isSuccessful ? 0 : 1;
     }
 

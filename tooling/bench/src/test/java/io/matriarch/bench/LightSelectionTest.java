@@ -38,11 +38,7 @@ class LightSelectionTest {
                         "silence",
                         "hand-over",
                         "hand-over-calm",
-                        "cold-start",
-                        "first-writes-250",
-                        "first-writes-500",
-                        "first-writes-750",
-                        "first-writes-1000");
+                        "cold-start");
     }
 
     @Test
@@ -58,16 +54,14 @@ class LightSelectionTest {
     }
 
     @Test
-    void light_runsWhenNamed_orWithItsReleasedOptions() {
-        for (String option : List.of("--only=light", "--base=HEAD", "--warm-up=10s", "--etcd=bin")) {
-            assertThat(selected(option)).as(option).containsExactly(LightTransport.PLAINTEXT, LightTransport.TLS);
-        }
+    void light_runsWhenNamed() {
+        assertThat(selected("--only=light")).containsExactly(LightTransport.PLAINTEXT, LightTransport.TLS);
         assertThat(selected("--quick", "--only=write,light-tls")).containsExactly(LightTransport.TLS);
     }
 
     @Test
     void otherSelections_excludeLight_andRejectItsOptions() {
-        for (String option : List.of("--tls", "--servers=5", "--no-light", "--report=out", "--only=write")) {
+        for (String option : List.of("--tls", "--servers=5", "--report=out", "--only=write")) {
             assertThat(selected(option)).as(option).isEmpty();
             assertThatThrownBy(() -> selected(option, "--base=HEAD")).hasMessageContaining("--base");
         }

@@ -31,7 +31,7 @@ class BenchPackagesTest {
     }
 
     @Test
-    void statisticsAndTables_useOnlyTheJdk() {
-        ModuleDependenciesTest.mayUse("bench.summary");
+    void statisticsAndTables_useOnlyTheJdkAndCommonsStatistics() {
+        ModuleDependenciesTest.mayUse("bench.summary", "org.apache.commons.statistics..");
     }
 }

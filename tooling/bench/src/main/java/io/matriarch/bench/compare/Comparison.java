@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -98,7 +98,7 @@ final class Comparison {
     }
 
     JsonNode json() {
-        ObjectNode root = new ObjectMapper().createObjectNode();
+        ObjectNode root = JsonMapper.shared().createObjectNode();
         root.put("schema", 1)
                 .put("base", baseLabel)
                 .put("new", newLabel)

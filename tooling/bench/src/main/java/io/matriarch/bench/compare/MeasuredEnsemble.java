@@ -39,8 +39,6 @@ final class MeasuredEnsemble implements AutoCloseable {
                 EnsembleOptions.of(directory, Flavor.MATRIARCH, SERVERS)
                         .withLauncher(build.launcher())
                         .withHeapMegabytes(HEAP_MEGABYTES)
-                        // A 0.2.0 server would run its JIT warm-up during the bursts, and distort their results.
-                        .withJvmFlag("-Dmatriarch.rehearsal=false")
                         .withJvmFlag(CpuTime.JVM_FLAG),
                 TIMEOUT);
     }

@@ -65,10 +65,7 @@ public final class FairnessCommand implements Callable<Integer> {
                     + " close-ephemerals, set-watches, large-multis, recursive-watches, tls-large-reads.")
     private List<String> only = new ArrayList<>();
 
-    @Option(
-            names = {"--flavor", "--flavour"},
-            paramLabel = "NAME",
-            description = "Measure only matriarch or only apache.")
+    @Option(names = "--flavor", paramLabel = "NAME", description = "Measure only matriarch or only apache.")
     private @Nullable Flavor flavor;
 
     @Option(

@@ -49,7 +49,6 @@ public final class LightBenchmark {
     public ObjectNode run(Machine machine, Consumer<String> failures) throws IOException, InterruptedException {
         ObjectNode json = JsonNodeFactory.instance
                 .objectNode()
-                .put("warmUpMillis", timing.warmUp().toMillis())
                 .put("idleMillis", timing.idle().toMillis())
                 .put("agingRequests", timing.agingRequests())
                 .put("confidence", Ratio.CONFIDENCE);
@@ -80,13 +79,9 @@ public final class LightBenchmark {
         LightReport report = runRounds(groups, failures);
         print(report, machine);
         for (LightState state : settings.states()) {
-            ObjectNode ofState = json.putObject(state.label())
+            json.putObject(state.label())
                     .put("durationMillis", timing.load(state).toMillis())
                     .set("results", report.json(state));
-            if (!json.has("results")) {
-                // Released versions had one state, and wrote its fields at this level.
-                json.setAll(ofState);
-            }
         }
         notes.forEach(json.putArray("notes")::add);
         return json;
@@ -99,11 +94,7 @@ public final class LightBenchmark {
         for (LightState state : settings.states()) {
             out.println(state.label() + ": measured for "
                     + TimeSpan.format(timing.load(state).toMillis()) + " after "
-                    + (state == LightState.AGED ? timing.agingRequests() + " requests" : "the start")
-                    + (timing.warmUp().isZero()
-                            ? ""
-                            : " and a warm-up of "
-                                    + TimeSpan.format(timing.warmUp().toMillis())));
+                    + (state == LightState.AGED ? timing.agingRequests() + " requests" : "the start"));
         }
         out.println(machine.line());
         report.lines().forEach(out::println);
@@ -220,7 +211,6 @@ public final class LightBenchmark {
         Duration duration = timing.load(turn.subject().state());
         progress.println("  measuring under load, then idle, then failover; processes " + pids);
         try (SequentialClient client = ensemble.connect(server)) {
-            PacedLoad.run(client, timing.warmUp());
             ProcessUsage before = ProcessUsage.of(pids);
             PacedLoad load = PacedLoad.run(client, duration);
             ProcessUsage after = ProcessUsage.of(pids);

@@ -5,11 +5,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The lengths of the phases of the light workload.
- * @param warmUp how long the paced load runs before it is measured
  * @param duration the measurement time under load, and again without load; null for the default of each phase
  * @param isQuick whether the unmeasured phases are shortened for a smoke test
  */
-public record LightTiming(Duration warmUp, @Nullable Duration duration, boolean isQuick) {
+public record LightTiming(@Nullable Duration duration, boolean isQuick) {
     /** Three of ZooKeeper's ticks, so that its periodic work counts equally wherever the measurement starts. */
     private static final Duration DEFAULT_IDLE = Duration.ofSeconds(6);
 
@@ -38,7 +37,7 @@ public record LightTiming(Duration warmUp, @Nullable Duration duration, boolean 
 
     /** Returns the time for one ensemble, without its start, aging and failover. */
     Duration minimum(LightState state) {
-        Duration common = warmUp.plus(load(state)).plus(pauseBeforeIdle()).plus(idle());
+        Duration common = load(state).plus(pauseBeforeIdle()).plus(idle());
         return state == LightState.AGED ? common.plus(pauseAfterAging()) : common;
     }
 }

@@ -16,12 +16,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.json.JsonMapper;
 
 /** A process of {@code matriarch backup --follow}. It can follow either implementation. */
 final class FollowingBackup implements MemberProcess {
-    private final ObjectMapper json = JsonMapper.builderWithJackson2Defaults().build();
     private final EnsembleOptions options;
     private final Path config;
     private final Path data;
@@ -67,7 +65,7 @@ final class FollowingBackup implements MemberProcess {
     @Override
     public long lastZxid() {
         try {
-            JsonNode manifest = json.readTree(Files.readAllBytes(data.resolve("manifest.json")));
+            JsonNode manifest = JsonMapper.shared().readTree(Files.readAllBytes(data.resolve("manifest.json")));
             return Stream.concat(
                             manifest.findValuesAsString("zxid").stream(), manifest.findValuesAsString("last").stream())
                     .mapToLong(Long::decode)

@@ -29,23 +29,19 @@ final class EtcdExperiments {
             EtcdLoad load = new EtcdLoad(servers.addresses(), LoadExperiments.PAYLOAD_BYTES);
             load.awaitServing(ExperimentContext.TIMEOUT);
             load.run(EtcdLoad.Kind.PUT, 16, 64, context.time(4));
-            context.addRate(ReportMetric.WRITES, 0, rate(servers, load, EtcdLoad.Kind.PUT, 16, 64, context.time(3)));
+            context.addRate(ReportMetric.WRITES, rate(servers, load, EtcdLoad.Kind.PUT, 16, 64, context.time(3)));
             context.addRate(
-                    ReportMetric.READS,
-                    0,
-                    rate(servers, load, EtcdLoad.Kind.SERIALIZABLE_READ, 16, 64, context.time(3)));
+                    ReportMetric.READS, rate(servers, load, EtcdLoad.Kind.SERIALIZABLE_READ, 16, 64, context.time(3)));
             ExperimentContext.Rate eight = rate(servers, load, EtcdLoad.Kind.PUT, 8, 1, context.time(3));
-            context.add(ReportMetric.ONE_WRITE_8_MEDIAN, 0, eight.result().latencyMillis(50), eight.cpuMicros());
+            context.add(ReportMetric.ONE_WRITE_8_MEDIAN, eight.result().latencyMillis(50), eight.cpuMicros());
             context.add(ReportMetric.ONE_WRITE_8_P99, eight.result().latencyMillis(99));
             ExperimentContext.Rate one = rate(servers, load, EtcdLoad.Kind.PUT, 1, 1, context.time(3));
-            context.add(ReportMetric.ONE_WRITE_1_MEDIAN, 0, one.result().latencyMillis(50), one.cpuMicros());
+            context.add(ReportMetric.ONE_WRITE_1_MEDIAN, one.result().latencyMillis(50), one.cpuMicros());
             context.addRate(
                     ReportMetric.ORDINARY_READS,
-                    0,
                     rate(servers, load, EtcdLoad.Kind.SERIALIZABLE_READ, 8, 1, context.time(2)));
             context.addRate(
                     ReportMetric.FRESH_READS,
-                    0,
                     rate(servers, load, EtcdLoad.Kind.LINEARIZABLE_READ, 8, 1, context.time(2)));
         }
     }

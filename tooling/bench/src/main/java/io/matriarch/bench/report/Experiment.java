@@ -18,9 +18,7 @@ record Experiment(String name, Extent extent, List<Implementation> implementatio
         /** Every report. */
         HEADLINE,
         /** With {@code --full}. */
-        FULL,
-        /** A point of a curve. Runs only once, with {@code --full}. */
-        CURVE
+        FULL
     }
 
     /** The code of an experiment. */
@@ -35,9 +33,5 @@ record Experiment(String name, Extent extent, List<Implementation> implementatio
 
     static Experiment full(String name, Procedure procedure) {
         return new Experiment(name, Extent.FULL, ZOOKEEPERS, procedure);
-    }
-
-    static Experiment curve(String name, Procedure procedure) {
-        return new Experiment(name, Extent.CURVE, ZOOKEEPERS, procedure);
     }
 }

@@ -65,11 +65,11 @@ final class ExperimentContext {
     }
 
     void add(ReportMetric metric, double value) {
-        add(metric, 0, value, 0);
+        add(metric, value, 0);
     }
 
-    void add(ReportMetric metric, double at, double value, double cpuMicros) {
-        values.add(new Value(metric, at, value, cpuMicros));
+    void add(ReportMetric metric, double value, double cpuMicros) {
+        values.add(new Value(metric, value, cpuMicros));
     }
 
     /** The throughput of a load, and the server CPU time per operation. */
@@ -96,8 +96,8 @@ final class ExperimentContext {
         return Rate.of(result, cpuMicros(servers) - before);
     }
 
-    void addRate(ReportMetric metric, double at, Rate rate) {
-        add(metric, at, rate.result().perSecond(), rate.cpuMicros());
+    void addRate(ReportMetric metric, Rate rate) {
+        add(metric, rate.result().perSecond(), rate.cpuMicros());
     }
 
     static double cpuMicros(EnsembleProcess ensemble) {

@@ -2,11 +2,9 @@ package io.matriarch.bench.report;
 
 import io.matriarch.bench.report.result.ReportMetric;
 import io.matriarch.bench.run.Implementation;
-import io.matriarch.bench.summary.Statistics;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.ServerProcess;
 import io.matriarch.harness.load.CycleLoad;
-import io.matriarch.harness.load.FirstWrites;
 import io.matriarch.harness.load.LoadResult;
 import io.matriarch.harness.load.Outage;
 import io.matriarch.harness.load.OutageProbe;
@@ -25,19 +23,13 @@ final class LoadExperiments {
     static final int BIG_BUFFER_BYTES = 256 * 1024;
     private static final int SMALL_HEAP_MEGABYTES = 512;
     private static final int ZNODES = 64;
-    private static final int FIRST_WRITES_EACH = 250;
-    private static final List<ReportMetric> FIRST_WRITES = List.of(
-            ReportMetric.FIRST_WRITES_250,
-            ReportMetric.FIRST_WRITES_500,
-            ReportMetric.FIRST_WRITES_750,
-            ReportMetric.FIRST_WRITES_1000);
     private static final int KILLS = 3;
 
     private LoadExperiments() {}
 
     static List<Experiment> all() {
         return List.of(
-                Experiment.headline("young-writes", LoadExperiments::firstWrites),
+                Experiment.headline("young-start", LoadExperiments::coldStart),
                 Experiment.headline("young-load", context -> coldLoad(context, 10, ReportMetric.YOUNG_WRITES)),
                 Experiment.headline("young-reads", context -> coldLoad(context, 0, ReportMetric.YOUNG_READS)),
                 Experiment.headline("young-sessions", LoadExperiments::coldSessions),
@@ -45,18 +37,11 @@ final class LoadExperiments {
                 Experiment.full("kill-5", context -> kill(context, 5, ReportMetric.KILL_5)));
     }
 
-    private static void firstWrites(ExperimentContext context) throws IOException {
-        try (EnsembleProcess ensemble = EnsembleProcess.create(context.options(3, HEAP_MEGABYTES))) {
-            try (OutageProbe probe = new OutageProbe(null, ensemble.clientAddresses(), 1)) {
-                Outage outage = probe.measure(ensemble::startAll, ExperimentContext.TIMEOUT);
-                context.add(ReportMetric.COLD_START, millis(outage.ofServing()));
-            }
-            ensemble.awaitServing(ExperimentContext.TIMEOUT);
-            List<double[]> batches = FirstWrites.measure(
-                    ensemble.server(1).clientAddress(), FIRST_WRITES.size(), FIRST_WRITES_EACH, PAYLOAD_BYTES);
-            for (int i = 0; i < batches.size(); i++) {
-                context.add(FIRST_WRITES.get(i), Statistics.of(batches.get(i)).median());
-            }
+    private static void coldStart(ExperimentContext context) throws IOException {
+        try (EnsembleProcess ensemble = EnsembleProcess.create(context.options(3, HEAP_MEGABYTES));
+                OutageProbe probe = new OutageProbe(null, ensemble.clientAddresses(), 1)) {
+            Outage outage = probe.measure(ensemble::startAll, ExperimentContext.TIMEOUT);
+            context.add(ReportMetric.COLD_START, millis(outage.ofServing()));
         }
     }
 
@@ -66,8 +51,7 @@ final class LoadExperiments {
             RequestGenerator requests = prepare(swarm, writesInTen);
             double before = ExperimentContext.cpuMicros(ensemble);
             LoadResult result = swarm.load(requests, 64, Duration.ZERO, context.time(3));
-            context.addRate(
-                    metric, 0, ExperimentContext.Rate.of(result, ExperimentContext.cpuMicros(ensemble) - before));
+            context.addRate(metric, ExperimentContext.Rate.of(result, ExperimentContext.cpuMicros(ensemble) - before));
         }
     }
 
@@ -78,7 +62,6 @@ final class LoadExperiments {
                     new CycleLoad(ensemble.clientAddresses(), ShortSession::use).run(Duration.ZERO, context.time(3));
             context.addRate(
                     ReportMetric.YOUNG_SESSIONS,
-                    0,
                     ExperimentContext.Rate.of(result, ExperimentContext.cpuMicros(ensemble) - before));
         }
     }
@@ -90,23 +73,21 @@ final class LoadExperiments {
                 RequestGenerator writes = prepare(swarm, 10);
                 swarm.load(writes, 64, context.time(4), Duration.ZERO);
                 context.addRate(
-                        ReportMetric.WRITES, 0, ExperimentContext.rate(ensemble, swarm, writes, 64, context.time(3)));
+                        ReportMetric.WRITES, ExperimentContext.rate(ensemble, swarm, writes, 64, context.time(3)));
                 context.addRate(
-                        ReportMetric.READS,
-                        0,
-                        ExperimentContext.rate(ensemble, swarm, requests(0), 64, context.time(3)));
+                        ReportMetric.READS, ExperimentContext.rate(ensemble, swarm, requests(0), 64, context.time(3)));
                 context.addRate(
-                        ReportMetric.MIX, 0, ExperimentContext.rate(ensemble, swarm, requests(1), 64, context.time(3)));
+                        ReportMetric.MIX, ExperimentContext.rate(ensemble, swarm, requests(1), 64, context.time(3)));
             }
             try (Swarm eight = new Swarm(addresses, 8)) {
                 ExperimentContext.Rate rate = ExperimentContext.rate(ensemble, eight, requests(10), 1, context.time(3));
-                context.add(ReportMetric.ONE_WRITE_8_MEDIAN, 0, rate.result().latencyMillis(50), rate.cpuMicros());
+                context.add(ReportMetric.ONE_WRITE_8_MEDIAN, rate.result().latencyMillis(50), rate.cpuMicros());
                 context.add(ReportMetric.ONE_WRITE_8_P99, rate.result().latencyMillis(99));
                 linearizableReads(context, ensemble, eight);
             }
             try (Swarm one = new Swarm(addresses, 1)) {
                 ExperimentContext.Rate rate = ExperimentContext.rate(ensemble, one, requests(10), 1, context.time(3));
-                context.add(ReportMetric.ONE_WRITE_1_MEDIAN, 0, rate.result().latencyMillis(50), rate.cpuMicros());
+                context.add(ReportMetric.ONE_WRITE_1_MEDIAN, rate.result().latencyMillis(50), rate.cpuMicros());
             }
             kills(context, ensemble, ReportMetric.KILL_3);
         }
@@ -117,18 +98,16 @@ final class LoadExperiments {
             throws IOException {
         context.addRate(
                 ReportMetric.ORDINARY_READS,
-                0,
                 ExperimentContext.rate(ensemble, clients, requests(0), 1, context.time(2)));
         if (context.implementation() == Implementation.MATRIARCH) {
             clients.serve(RequestGenerator.linearizableReads(), 1, ExperimentContext.TIMEOUT);
             context.addRate(
                     ReportMetric.FRESH_READS,
-                    0,
                     ExperimentContext.rate(ensemble, clients, requests(0), 1, context.time(2)));
         } else {
             ExperimentContext.Rate pairs = ExperimentContext.rate(
                     ensemble, clients, RequestGenerator.syncAndRead("/load/c0"), 1, context.time(2));
-            context.add(ReportMetric.FRESH_READS, 0, pairs.result().perSecond() / 2, pairs.cpuMicros() * 2);
+            context.add(ReportMetric.FRESH_READS, pairs.result().perSecond() / 2, pairs.cpuMicros() * 2);
         }
     }
 

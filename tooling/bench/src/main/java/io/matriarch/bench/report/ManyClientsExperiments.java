@@ -7,7 +7,6 @@ import io.matriarch.harness.load.RequestGenerator;
 import io.matriarch.harness.load.Swarm;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -40,7 +39,6 @@ final class ManyClientsExperiments {
             double opened = clients.serve(join, 2, ExperimentContext.TIMEOUT);
             context.add(
                     ReportMetric.CROWD_OPENED,
-                    0,
                     opened,
                     (ExperimentContext.cpuMicros(ensemble) - before) / context.size(CLIENTS));
             for (int change = 1; change <= CHANGES; change++) {
@@ -53,8 +51,7 @@ final class ManyClientsExperiments {
             ensemble.startAll();
             // Every client must resume its session. A lost session fails the benchmark.
             double back = clients.serve(join, 2, ExperimentContext.TIMEOUT);
-            context.add(
-                    ReportMetric.CROWD_BACK, 0, back, ExperimentContext.cpuMicros(ensemble) / context.size(CLIENTS));
+            context.add(ReportMetric.CROWD_BACK, back, ExperimentContext.cpuMicros(ensemble) / context.size(CLIENTS));
         }
     }
 
@@ -63,7 +60,7 @@ final class ManyClientsExperiments {
      * @param change the total number of notifications that each client must then have received
      * @return the milliseconds from the write until the last notification
      */
-    static double notifyWatchers(Swarm clients, Swarm writer, int change) throws IOException {
+    private static double notifyWatchers(Swarm clients, Swarm writer, int change) throws IOException {
         clients.serve(RequestGenerator.watch("/clients"), 1, ExperimentContext.TIMEOUT);
         long startNanos = System.nanoTime();
         writer.serve(RequestGenerator.write("/clients", 0), 1, ExperimentContext.TIMEOUT);
@@ -121,18 +118,5 @@ final class ManyClientsExperiments {
 
     private static EnsembleProcess touched(ExperimentContext context) {
         return context.start(context.options(1, LoadExperiments.HEAP_MEGABYTES).withJvmFlag(LiveMemory.TOUCH));
-    }
-
-    /** Measures one point of the curve: the time to notify this number of watchers. */
-    static void watchersCurve(ExperimentContext context, int watchers) throws IOException {
-        try (EnsembleProcess ensemble = context.start(context.options(3, LoadExperiments.HEAP_MEGABYTES));
-                Swarm writer = new Swarm(ensemble.clientAddresses(), 1);
-                Swarm clients = new Swarm(ensemble.clientAddresses(), watchers)) {
-            writer.serve(RequestGenerator.create("/clients", 0), 1, ExperimentContext.TIMEOUT);
-            writer.load(RequestGenerator.write("/clients", 0), 1, context.time(2), Duration.ZERO);
-            for (int change = 1; change <= CHANGES; change++) {
-                context.add(ReportMetric.CURVE_WATCHES, watchers, notifyWatchers(clients, writer, change), 0);
-            }
-        }
     }
 }

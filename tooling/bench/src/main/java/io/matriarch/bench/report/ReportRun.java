@@ -1,8 +1,6 @@
 package io.matriarch.bench.report;
 
 import io.matriarch.bench.etcd.EtcdEnsemble;
-import io.matriarch.bench.report.html.Notes;
-import io.matriarch.bench.report.html.Page;
 import io.matriarch.bench.report.result.ExperimentResult;
 import io.matriarch.bench.report.result.ResultStore;
 import io.matriarch.bench.report.result.Value;
@@ -20,13 +18,15 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the experiments that a report still lacks, and rewrites the HTML page after each one. */
+/** Runs the experiments that a report still lacks, and rewrites the report after each one. */
 public final class ReportRun {
+    /** The name of the report in its directory. */
+    public static final String REPORT = "report.txt";
+
     private static final Table PROGRESS =
             new Table().right("value", 16).left("", 2).left("metric", 0);
 
@@ -38,10 +38,10 @@ public final class ReportRun {
 
     /**
      * The settings of a report.
-     * @param directory receives {@code index.html}, one SVG file per curve, and {@code results} with one file per run
+     * @param directory receives {@value #REPORT}, and {@code results} with one file per run
      * @param machine a one-line description of the machine
-     * @param isFull whether to run all benchmarks, including the curves
-     * @param runs the number of runs per experiment; curves run once
+     * @param isFull whether to run all benchmarks
+     * @param runs the number of runs per experiment
      * @param isQuick whether to run a smoke test with small sizes
      * @param only name prefixes of the experiments to run; empty for all
      * @param flavors the implementations to measure; with both, etcd is measured too if it is installed
@@ -88,10 +88,10 @@ public final class ReportRun {
                         ExperimentResult outcome = measure(turn);
                         outcomes.add(outcome);
                         store.save(outcome);
-                        writePage();
+                        writeReport();
                     }
                 });
-        writePage();
+        writeReport();
         return outcomes.stream().allMatch(ExperimentResult::isSuccessful);
     }
 
@@ -102,7 +102,7 @@ public final class ReportRun {
     }
 
     private boolean isMissing(Subject subject, int run) throws IOException {
-        return isWanted(subject.experiment(), run)
+        return isWanted(subject.experiment())
                 && isAvailable(subject.implementation())
                 && !store.has(subject.experiment().name(), subject.implementation(), run, settings.isQuick());
     }
@@ -112,22 +112,15 @@ public final class ReportRun {
                         LoadExperiments.all(),
                         EtcdExperiments.all(etcd),
                         ManyClientsExperiments.all(),
-                        TreeExperiments.all(),
-                        CurveExperiments.all())
+                        TreeExperiments.all())
                 .flatMap(List::stream)
                 .toList();
     }
 
-    private boolean isWanted(Experiment experiment, int run) {
-        if (!settings.only().isEmpty()) {
-            return settings.only().stream().anyMatch(experiment.name()::startsWith)
-                    && (run == 1 || experiment.extent() != Experiment.Extent.CURVE);
-        }
-        return switch (experiment.extent()) {
-            case HEADLINE -> true;
-            case FULL -> settings.isFull();
-            case CURVE -> settings.isFull() && run == 1;
-        };
+    private boolean isWanted(Experiment experiment) {
+        return settings.only().isEmpty()
+                ? settings.isFull() || experiment.extent() == Experiment.Extent.HEADLINE
+                : settings.only().stream().anyMatch(experiment.name()::startsWith);
     }
 
     private boolean isAvailable(Implementation implementation) {
@@ -153,11 +146,10 @@ public final class ReportRun {
             progress.accept("  failed: " + failure);
         }
         for (Value value : context.values()) {
-            String at = value.at() == 0 ? "" : String.format(Locale.ROOT, " (%,.0f)", value.at());
             progress.accept(PROGRESS.row(
                     String.format(Locale.ROOT, "%,.2f", value.value()),
                     value.metric().unit(),
-                    value.metric().title() + at));
+                    value.metric().title()));
         }
         return new ExperimentResult(
                 experiment.name(),
@@ -171,11 +163,7 @@ public final class ReportRun {
                 failure);
     }
 
-    private void writePage() throws IOException {
-        Page page = new Page(settings.machine(), Notes.read(), store.all());
-        Files.writeString(settings.directory().resolve("index.html"), page.html());
-        for (Map.Entry<String, String> chart : page.charts().entrySet()) {
-            Files.writeString(settings.directory().resolve(chart.getKey() + ".svg"), chart.getValue());
-        }
+    private void writeReport() throws IOException {
+        Files.write(settings.directory().resolve(REPORT), new ReportText(settings.machine(), store.all()).lines());
     }
 }

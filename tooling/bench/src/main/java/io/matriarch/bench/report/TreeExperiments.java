@@ -34,11 +34,8 @@ final class TreeExperiments {
 
     private TreeExperiments() {}
 
-    /**
-     * The metrics that receive the results for one tree.
-     * @param at 0 for a table row, or the number of znodes for a curve
-     */
-    record TargetMetrics(ReportMetric restart, ReportMetric memory, boolean isPauseShown, double at) {}
+    /** The metrics that receive the results for one tree. */
+    private record TargetMetrics(ReportMetric restart, ReportMetric memory, boolean isPauseShown) {}
 
     /** The requests of each writer: {@code top} once, and then {@code znodes}, which creates {@code each} znodes per request. */
     private record Filling(RequestGenerator top, RequestGenerator znodes, int each) {}
@@ -50,18 +47,18 @@ final class TreeExperiments {
                         context -> tree(
                                 context,
                                 200_000,
-                                new TargetMetrics(ReportMetric.RESTART_200K, ReportMetric.ZNODE_BYTES, false, 0))),
+                                new TargetMetrics(ReportMetric.RESTART_200K, ReportMetric.ZNODE_BYTES, false))),
                 Experiment.full(
                         "tree-1m",
                         context -> tree(
                                 context,
                                 1_000_000,
-                                new TargetMetrics(ReportMetric.RESTART_1M, ReportMetric.ZNODE_BYTES_1M, true, 0))),
+                                new TargetMetrics(ReportMetric.RESTART_1M, ReportMetric.ZNODE_BYTES_1M, true))),
                 Experiment.full("tree-real", TreeExperiments::realShape));
     }
 
     /** Measures a tree with a few parents and znodes of 100 bytes. */
-    static void tree(ExperimentContext context, int znodes, TargetMetrics shown) throws IOException {
+    private static void tree(ExperimentContext context, int znodes, TargetMetrics shown) throws IOException {
         int each = Math.min(MULTI, Math.max(1, context.size(znodes) / PARENTS));
         RequestGenerator children = RequestGenerator.createChildren("/tree", each, ZNODE_BYTES);
         measure(context, znodes, new Filling(RequestGenerator.createEach("/tree"), children, each), shown);
@@ -73,7 +70,7 @@ final class TreeExperiments {
                 context,
                 1_000_000,
                 filling,
-                new TargetMetrics(ReportMetric.RESTART_REAL, ReportMetric.ZNODE_BYTES_REAL, false, 0));
+                new TargetMetrics(ReportMetric.RESTART_REAL, ReportMetric.ZNODE_BYTES_REAL, false));
     }
 
     /** Fills a server and restarts it twice. It writes a snapshot after the first restart and loads it in the second. */
@@ -90,7 +87,7 @@ final class TreeExperiments {
             }
             LiveMemory after = LiveMemory.of(server);
             double created = (double) PARENTS * filling.each() * rounds;
-            context.add(shown.memory(), shown.at(), (after.heapBytes() - before.heapBytes()) / created, 0);
+            context.add(shown.memory(), (after.heapBytes() - before.heapBytes()) / created);
 
             server.kill();
             Files.writeString(
@@ -106,7 +103,7 @@ final class TreeExperiments {
             try (OutageProbe probe = new OutageProbe(null, ensemble.clientAddresses(), 1)) {
                 Duration restart =
                         probe.measure(server::start, ExperimentContext.TIMEOUT).ofServing();
-                context.add(shown.restart(), shown.at(), LoadExperiments.millis(restart), 0);
+                context.add(shown.restart(), LoadExperiments.millis(restart));
             }
         }
     }

@@ -30,7 +30,7 @@ public record Machine(int cpus, String system, String java, String fileSystem, d
                 fsyncMicros(directory));
     }
 
-    /** Returns a one-line description for the HTML report. */
+    /** Returns a one-line description for a report. */
     public String line() {
         return String.format(
                 Locale.ROOT,

@@ -6,14 +6,22 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
+import org.apache.commons.statistics.descriptive.GeometricMean;
+import org.apache.commons.statistics.descriptive.Max;
+import org.apache.commons.statistics.descriptive.Mean;
+import org.apache.commons.statistics.descriptive.Median;
+import org.apache.commons.statistics.descriptive.Min;
+import org.apache.commons.statistics.descriptive.Quantile;
+import org.apache.commons.statistics.descriptive.Variance;
+import org.apache.commons.statistics.interval.NormalConfidenceInterval;
 
-/** The statistics of one or more samples. Loads with too many samples to keep use HdrHistogram instead. */
+/** The statistics of one or more samples, from Commons Statistics. Loads with too many samples to keep use HdrHistogram instead. */
 public final class Statistics {
-    private final double[] sorted;
+    private final double[] values;
 
     private Statistics(DoubleStream samples) {
-        sorted = samples.sorted().toArray();
-        if (sorted.length == 0) {
+        values = samples.toArray();
+        if (values.length == 0) {
             throw new IllegalArgumentException("statistics need at least one sample");
         }
     }
@@ -42,17 +50,17 @@ public final class Statistics {
 
     /** Returns the middle sample, or for an even count the mean of the two middle samples. */
     public double median() {
-        return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
+        return Median.withDefaults().withCopy(true).evaluate(values);
     }
 
     /** Returns the arithmetic mean. */
     public double mean() {
-        return Arrays.stream(sorted).sum() / sorted.length;
+        return Mean.of(values).getAsDouble();
     }
 
     /** Returns the geometric mean. The samples must be positive. */
     public double geometricMean() {
-        return Math.exp(Arrays.stream(sorted).map(Math::log).sum() / sorted.length);
+        return GeometricMean.of(values).getAsDouble();
     }
 
     /**
@@ -60,45 +68,31 @@ public final class Statistics {
      * @param confidence between 0 and 1, such as 0.99
      */
     public double marginOfError(double confidence) {
-        if (sorted.length == 1) {
+        if (values.length == 1) {
             return Double.POSITIVE_INFINITY;
         }
-        double mean = mean();
-        double squares = Arrays.stream(sorted)
-                .map(sample -> (sample - mean) * (sample - mean))
-                .sum();
-        int degrees = sorted.length - 1;
-        return criticalT(degrees, confidence) * Math.sqrt(squares / degrees / sorted.length);
-    }
-
-    /** Integrates Student's density. With t = sqrt(degrees) tan(a), it is proportional to cos(a)^(degrees - 1), for a up to a right angle. */
-    private static double criticalT(int degrees, double confidence) {
-        double[] areas = new double[2000];
-        double step = Math.PI / 2 / (areas.length - 1);
-        for (int i = 1; i < areas.length; i++) {
-            areas[i] = areas[i - 1] + Math.pow(Math.cos((i - 0.5) * step), degrees - 1);
-        }
-        double wanted = confidence * areas[areas.length - 1];
-        int below = 0;
-        while (areas[below + 1] < wanted) {
-            below++;
-        }
-        double fraction = (wanted - areas[below]) / (areas[below + 1] - areas[below]);
-        return Math.sqrt(degrees) * Math.tan((below + fraction) * step);
+        double variance = Variance.of(values).getAsDouble();
+        return NormalConfidenceInterval.MEAN
+                .fromErrorRate(0, variance, values.length, 1 - confidence)
+                .getUpperBound();
     }
 
     /** Returns the first sample after the lowest 99%. For up to 100 samples, this is the maximum. */
     public double p99() {
-        return sorted[(int) (sorted.length * 99L / 100)];
+        // At exactly 0.99, the result would be the last sample of the lowest 99%.
+        return Quantile.withDefaults()
+                .withCopy(true)
+                .with(Quantile.EstimationMethod.HF1)
+                .evaluate(values, 0.99 + 1e-9);
     }
 
     /** Returns the smallest sample. */
     public double min() {
-        return sorted[0];
+        return Min.of(values).getAsDouble();
     }
 
     /** Returns the largest sample. */
     public double max() {
-        return sorted[sorted.length - 1];
+        return Max.of(values).getAsDouble();
     }
 }

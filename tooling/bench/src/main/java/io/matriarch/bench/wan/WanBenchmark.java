@@ -84,7 +84,7 @@ public final class WanBenchmark {
         Path root = settings.dataDirectory() == null
                 ? ChildProcesses.temporaryDirectory("matriarch-bench")
                 : Files.createDirectories(settings.dataDirectory());
-        ObjectMapper mapper = JsonMapper.builderWithJackson2Defaults().build();
+        ObjectMapper mapper = JsonMapper.shared();
         ObjectNode document = mapper.createObjectNode().put("schema", 1);
         ArrayNode networks = document.putArray("networks");
         for (Topology topology : topologies) {

@@ -3,7 +3,6 @@ package io.matriarch.bench.workload;
 import io.matriarch.harness.load.Load;
 import java.util.Arrays;
 import java.util.EnumSet;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -39,14 +38,6 @@ public enum Workload {
     HAND_OVER_CALM(Unit.MILLISECONDS, null, false),
     /** Time from starting all servers on empty directories until a write is acknowledged. */
     COLD_START(Unit.MILLISECONDS, null, false),
-    /** Median latency of the first 250 sequential writes of one client on freshly started servers. */
-    FIRST_WRITES_250(Unit.MILLISECONDS, null, false),
-    /** Median latency of writes 251 to 500. */
-    FIRST_WRITES_500(Unit.MILLISECONDS, null, false),
-    /** Median latency of writes 501 to 750. */
-    FIRST_WRITES_750(Unit.MILLISECONDS, null, false),
-    /** Median latency of writes 751 to 1,000. */
-    FIRST_WRITES_1000(Unit.MILLISECONDS, null, false),
     /** {@link #WRITE_PIPELINED} over TLS. */
     TLS_WRITE_PIPELINED(Unit.PER_SECOND, Load.Kind.WRITE, true),
     /** {@link #READ_PIPELINED} over TLS. */
@@ -57,12 +48,6 @@ public enum Workload {
     /** The workloads that measure TLS overhead, on a port that accepts both plaintext and TLS. */
     public static final Set<Workload> TLS_COMPARISON =
             EnumSet.of(WRITE_PIPELINED, READ_PIPELINED, TLS_WRITE_PIPELINED, TLS_READ_PIPELINED, TLS_HANDSHAKE);
-
-    /** The batches of first writes, in order. Each has {@link #FIRST_WRITES_EACH} writes. */
-    static final List<Workload> FIRST_WRITES =
-            List.of(FIRST_WRITES_250, FIRST_WRITES_500, FIRST_WRITES_750, FIRST_WRITES_1000);
-
-    static final int FIRST_WRITES_EACH = 250;
 
     /** The unit of a result, and whether higher or lower is better. */
     public enum Unit {

@@ -13,9 +13,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.ObjectMapper;
-import tools.jackson.databind.SerializationFeature;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -112,10 +109,7 @@ final class WorkloadReport {
         if (light != null) {
             root.set("light", light);
         }
-        ObjectMapper mapper = JsonMapper.builderWithJackson2Defaults()
-                .enable(SerializationFeature.INDENT_OUTPUT)
-                .build();
-        Files.writeString(file, mapper.writeValueAsString(root) + System.lineSeparator());
+        Files.writeString(file, root.toPrettyString() + System.lineSeparator());
     }
 
     ObjectNode json() {

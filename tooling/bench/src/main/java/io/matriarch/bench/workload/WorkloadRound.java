@@ -1,11 +1,9 @@
 package io.matriarch.bench.workload;
 
-import io.matriarch.bench.summary.Statistics;
 import io.matriarch.harness.ensemble.EnsembleOptions;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.ensemble.ServerProcess;
-import io.matriarch.harness.load.FirstWrites;
 import io.matriarch.harness.load.Load;
 import io.matriarch.harness.load.LoadClient;
 import io.matriarch.harness.load.LoadResult;
@@ -45,9 +43,6 @@ final class WorkloadRound {
         try (EnsembleProcess ensemble = EnsembleProcess.create(options)) {
             coldStart(flavor, ensemble);
             ensemble.awaitServing(START_TIMEOUT);
-            if (Workload.FIRST_WRITES.stream().anyMatch(this::isWanted)) {
-                firstWrites(flavor, ensemble);
-            }
             if ((isWanted(Workload.HAND_OVER) || isWanted(Workload.HAND_OVER_CALM))
                     && flavor == Flavor.MATRIARCH
                     && settings.servers() > 1) {
@@ -85,20 +80,6 @@ final class WorkloadRound {
             add(Measurement.ofMillis(Workload.COLD_START, flavor, millis(outage.ofServing())));
         } catch (IOException e) {
             throw ensemble.withLogTails(e);
-        }
-    }
-
-    private void firstWrites(Flavor flavor, EnsembleProcess ensemble) throws IOException {
-        List<double[]> batches = FirstWrites.measure(
-                ensemble.servers().get(0).clientAddress(),
-                Workload.FIRST_WRITES.size(),
-                Workload.FIRST_WRITES_EACH,
-                settings.payloadBytes());
-        for (int i = 0; i < batches.size(); i++) {
-            add(Measurement.ofMillis(
-                    Workload.FIRST_WRITES.get(i),
-                    flavor,
-                    Statistics.of(batches.get(i)).median()));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.matriarch.bench.report.result;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.matriarch.bench.run.Implementation;
 import java.util.List;
 
@@ -19,6 +20,7 @@ public record ExperimentResult(
         double loadAverage,
         List<Value> values,
         String failure) {
+    @JsonIgnore
     public boolean isSuccessful() {
         return failure.isEmpty();
     }

@@ -1,13 +1,8 @@
 package io.matriarch.bench.report.result;
 
-import java.util.Locale;
 
-/** A metric in the report. It is shown as a table row, or as a curve if it has an axis. */
+/** A row of the report. */
 public enum ReportMetric {
-    FIRST_WRITES_250(Section.COLD, "first 250 writes, one at a time", "ms"),
-    FIRST_WRITES_500(Section.COLD, "writes 251 to 500", "ms"),
-    FIRST_WRITES_750(Section.COLD, "writes 501 to 750", "ms"),
-    FIRST_WRITES_1000(Section.COLD, "writes 751 to 1,000", "ms"),
     YOUNG_WRITES(Section.COLD, "1 KiB writes, 16 clients × 64 in flight, first 3 s", "/s"),
     YOUNG_READS(Section.COLD, "1 KiB reads, 16 clients × 64 in flight, first 3 s", "/s"),
     YOUNG_SESSIONS(Section.COLD, "sessions opened, used and closed, first 3 s", "/s"),
@@ -34,14 +29,7 @@ public enum ReportMetric {
     ZNODE_BYTES_REAL(Section.MEMORY, "heap per znode in a realistic tree", "B"),
     WATCH_BYTES(Section.MEMORY, "heap per watch, 1,000,000 watches", "B"),
     SESSION_BYTES(Section.MEMORY, "heap per idle session, 10,000 sessions", "B"),
-    SESSION_OUTSIDE_BYTES(Section.MEMORY, "off-heap memory per idle session, 10,000 sessions", "B"),
-    CURVE_CLIENTS_WRITES("1 KiB writes, 1 in flight per client", "/s", "clients"),
-    CURVE_CLIENTS_READS("1 KiB reads, 1 in flight per client", "/s", "clients"),
-    CURVE_ZNODES_RESTART("restart of one server until the first write", "ms", "znodes"),
-    CURVE_ZNODES_BYTES("heap per 100 B znode", "B", "znodes"),
-    CURVE_WATCHES("notify all watchers of one change", "ms", "watches"),
-    CURVE_VALUE_SIZE("writes, 8 clients × 1 in flight", "/s", "value size in bytes"),
-    CURVE_SERVERS("1 KiB writes, 16 clients × 16 in flight", "/s", "servers");
+    SESSION_OUTSIDE_BYTES(Section.MEMORY, "off-heap memory per idle session, 10,000 sessions", "B");
 
     /** The sections of the report, in order. */
     public enum Section {
@@ -50,8 +38,7 @@ public enum ReportMetric {
         LINEARIZABLE_READS("Linearizable reads"),
         FAULTS("Startup, failover and snapshots"),
         MANY_CLIENTS("Many clients"),
-        MEMORY("Memory"),
-        CURVES("Scaling");
+        MEMORY("Memory");
 
         private final String title;
 
@@ -67,26 +54,11 @@ public enum ReportMetric {
     private final Section section;
     private final String title;
     private final String unit;
-    private final String axis;
 
     ReportMetric(Section section, String title, String unit) {
-        this(section, title, unit, "");
-    }
-
-    ReportMetric(String title, String unit, String axis) {
-        this(Section.CURVES, title, unit, axis);
-    }
-
-    ReportMetric(Section section, String title, String unit, String axis) {
         this.section = section;
         this.title = title;
         this.unit = unit;
-        this.axis = axis;
-    }
-
-    /** The name used in result files, such as {@code first-writes-250}. */
-    public String key() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     public Section section() {
@@ -100,14 +72,5 @@ public enum ReportMetric {
     /** {@code /s}, {@code ms} or {@code B}. */
     public String unit() {
         return unit;
-    }
-
-    /** The label of a curve's x-axis; empty for a table row. */
-    public String axis() {
-        return axis;
-    }
-
-    public boolean isMoreBetter() {
-        return unit.equals("/s");
     }
 }
