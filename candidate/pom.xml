@@ -16,6 +16,7 @@
   </properties>
 
   <dependencies>
+    <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-keys</artifactId></dependency>
     <dependency>
       <groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId>
       <exclusions>
@@ -45,37 +46,6 @@
 
   <build>
     <plugins>
-      <plugin>
-        <!-- The library needs no second jar, and no package is in two jars: it compiles the key reader under a name of its own. -->
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-antrun-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>key-reader</id>
-            <phase>generate-sources</phase>
-            <goals><goal>run</goal></goals>
-            <configuration>
-              <target>
-                <copy todir="${project.build.directory}/generated-sources/keys/io/matriarch/candidate/internal/keys" encoding="UTF-8">
-                  <fileset dir="../keys/src/main/java/io/matriarch/keys/internal"/>
-                  <filterchain><replacestring from="io.matriarch.keys.internal" to="io.matriarch.candidate.internal.keys"/></filterchain>
-                </copy>
-              </target>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>build-helper-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>key-reader</id>
-            <goals><goal>add-source</goal></goals>
-            <configuration><sources><source>${project.build.directory}/generated-sources/keys</source></sources></configuration>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <!-- Sizes the pool that junit-platform.properties enables. -->
         <groupId>org.apache.maven.plugins</groupId>

@@ -1,7 +1,7 @@
 package io.matriarch.candidate.internal.client;
 
-import io.matriarch.candidate.internal.keys.FileLimit;
-import io.matriarch.candidate.internal.keys.KeyStoreLoader;
+import io.matriarch.keys.internal.FileLimit;
+import io.matriarch.keys.internal.KeyStoreLoader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ref.WeakReference;

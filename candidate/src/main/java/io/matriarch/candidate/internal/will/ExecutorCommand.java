@@ -34,7 +34,7 @@ final class ExecutorCommand {
 
     /** The URL of a jar in a Spring Boot archive, for a library that the executor needs. */
     private static final Pattern NESTED_LIBRARY = Pattern.compile(
-            "jar:.*!/?([^!]*/(matriarch-candidate|zookeeper|slf4j-api|netty-(common|handler))[^!/,]*\\.jar)!/");
+            "jar:.*!/?([^!]*/(matriarch-(candidate|keys)|zookeeper|slf4j-api|netty-(common|handler))[^!/,]*\\.jar)!/");
 
     private static final String WAR_LIBRARIES = "WEB-INF/lib/";
 

@@ -3,11 +3,11 @@ package io.matriarch.candidate.internal.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.matriarch.candidate.internal.keys.Der;
 import io.matriarch.harness.tls.Extension;
 import io.matriarch.harness.tls.KeyStores;
 import io.matriarch.harness.tls.TestIdentity;
 import io.matriarch.junit.VerifyTier;
+import io.matriarch.keys.internal.Der;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;

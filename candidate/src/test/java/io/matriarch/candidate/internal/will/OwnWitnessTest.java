@@ -10,6 +10,7 @@ import io.matriarch.harness.tls.Extension;
 import io.matriarch.harness.tls.KeyStores;
 import io.matriarch.harness.tls.TestIdentity;
 import io.matriarch.junit.VerifyTier;
+import io.matriarch.keys.internal.KeyStoreLoader;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -18,6 +19,8 @@ import java.net.InetSocketAddress;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
@@ -439,21 +442,33 @@ class OwnWitnessTest {
                 .filter(file -> file.getFileName().toString().matches("(" + names + ").*\\.jar"));
     }
 
-    /** Returns one jar with the library and the service, and the jars of ZooKeeper's client. */
+    /** Returns a jar with the library and the service, and the jars of the library's dependencies. */
     private List<Path> jars() throws Exception {
-        Path jar = directory.resolve("matriarch-candidate.jar");
-        Path library = codeOf(WillExecutor.class);
-        try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar));
-                Stream<Path> files = Files.walk(library)) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                store(out, library.relativize(file).toString(), Files.readAllBytes(file));
-            }
-            String service = MAIN.replace('.', '/') + ".class";
-            store(out, service, Files.readAllBytes(codeOf(MortalService.class).resolve(service)));
-        }
-        return Stream.concat(
-                        Stream.of(jar), classPath("zookeeper|slf4j-api|commons-io|netty-(?!transport-native-epoll)"))
+        Stream<Path> own = Stream.of(
+                jar("matriarch-candidate.jar", WillExecutor.class, MortalService.class),
+                jar("matriarch-keys.jar", KeyStoreLoader.class));
+        return Stream.concat(own, classPath("zookeeper|slf4j-api|commons-io|netty-(?!transport-native-epoll)"))
                 .toList();
+    }
+
+    /** Returns a jar with the module of {@code member}, which the build provides as a directory or as a jar, and further classes. */
+    private Path jar(String name, Class<?> member, Class<?>... further) throws Exception {
+        Path module = codeOf(member);
+        Path jar = directory.resolve(name);
+        try (FileSystem archive = Files.isDirectory(module) ? null : FileSystems.newFileSystem(module);
+                JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar))) {
+            Path root = archive == null ? module : archive.getPath("/");
+            try (Stream<Path> files = Files.walk(root)) {
+                for (Path file : files.filter(Files::isRegularFile).toList()) {
+                    store(out, root.relativize(file).toString(), Files.readAllBytes(file));
+                }
+            }
+            for (Class<?> type : further) {
+                String file = type.getName().replace('.', '/') + ".class";
+                store(out, file, Files.readAllBytes(codeOf(type).resolve(file)));
+            }
+        }
+        return jar;
     }
 
     private String bootArchive(List<Path> jars, String root, String launcher) throws IOException {

@@ -12,6 +12,7 @@ import io.matriarch.harness.process.ProcessCommand;
 import io.matriarch.harness.process.ProcessResult;
 import io.matriarch.harness.proxy.ClientProxy;
 import io.matriarch.harness.tls.KeyStores;
+import io.matriarch.keys.internal.KeyStoreLoader;
 import java.io.File;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -152,6 +153,7 @@ class ClientReleasesMatrix {
                             Stream.of(
                                     locationOf(Candidacy.class),
                                     locationOf(ClientProxy.class),
+                                    locationOf(KeyStoreLoader.class),
                                     locationOf(ClientProbe.class)))
                     .toList();
         }
