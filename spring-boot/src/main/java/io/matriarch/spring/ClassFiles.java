@@ -2,43 +2,48 @@ package io.matriarch.spring;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.CodeModel;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.constantpool.ClassEntry;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.MethodTypeDesc;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.AccessFlag;
 import java.lang.reflect.Method;
+import java.util.Arrays;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.logging.LogFactory;
-import org.jspecify.annotations.Nullable;
-import org.springframework.asm.ClassReader;
-import org.springframework.asm.ClassVisitor;
-import org.springframework.asm.FieldVisitor;
-import org.springframework.asm.MethodVisitor;
-import org.springframework.asm.Opcodes;
-import org.springframework.asm.SpringAsmInfo;
-import org.springframework.asm.Type;
 
 /** Reads the bytecode that a bean's class can see, without loading classes. Classes have their internal names, with slashes. */
 final class ClassFiles {
-    private static final int WITHOUT_METADATA = ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES;
+    private static final ClassFile PARSER =
+            ClassFile.of(ClassFile.DebugElementsOption.DROP_DEBUG, ClassFile.LineNumbersOption.DROP_LINE_NUMBERS);
 
     private final Class<?> origin;
-    private final Map<String, Optional<ClassFile>> files = new HashMap<>();
+    private final Map<String, Optional<Parsed>> files = new HashMap<>();
 
     /** A method or a constructor, as an instruction names it. */
-    record Member(String owner, String name, String descriptor) {
+    record Member(String owner, String name, MethodTypeDesc type) {
         static Member of(Method method) {
+            MethodType type = MethodType.methodType(method.getReturnType(), method.getParameterTypes());
             return new Member(
-                    Type.getInternalName(method.getDeclaringClass()),
+                    nameOf(method.getDeclaringClass()),
                     method.getName(),
-                    Type.getMethodDescriptor(method));
+                    MethodTypeDesc.ofDescriptor(type.descriptorString()));
         }
 
         Member in(String otherOwner) {
-            return new Member(otherOwner, name, descriptor);
+            return new Member(otherOwner, name, type);
         }
 
         boolean isConstructor() {
@@ -46,11 +51,20 @@ final class ClassFiles {
         }
     }
 
-    /** @param methods the access flags of each method */
-    private record ClassFile(ClassReader reader, Map<Member, Integer> methods, Set<String> fields) {}
+    private record Parsed(ClassModel model, Map<Member, MethodModel> methods, Set<String> fields) {}
 
     ClassFiles(Class<?> origin) {
         this.origin = origin;
+    }
+
+    static String nameOf(Class<?> type) {
+        return type.getName().replace('.', '/');
+    }
+
+    /** Returns the internal name of a class, or the descriptor of an array or a primitive type. */
+    static String nameOf(ClassDesc type) {
+        String descriptor = type.descriptorString();
+        return type.isClassOrInterface() ? descriptor.substring(1, descriptor.length() - 1) : descriptor;
     }
 
     /** Returns the class, then its superclasses, then all their interfaces. */
@@ -58,21 +72,24 @@ final class ClassFiles {
         List<String> classes = Stream.iterate(
                         Optional.of(type),
                         Optional::isPresent,
-                        one -> one.flatMap(this::file).map(file -> file.reader().getSuperName()))
+                        one -> one.flatMap(this::file)
+                                .flatMap(file -> file.model().superclass())
+                                .map(ClassEntry::asInternalName))
                 .map(Optional::orElseThrow)
                 .toList();
         Stream<String> interfaces = classes.stream()
                 .flatMap(one -> file(one).stream())
-                .flatMap(file -> Stream.of(file.reader().getInterfaces()))
-                .flatMap(one -> hierarchy(one).stream());
+                .flatMap(file -> file.model().interfaces().stream())
+                .flatMap(one -> hierarchy(one.asInternalName()).stream());
         return Stream.concat(classes.stream(), interfaces).distinct().toList();
     }
 
     /** Returns the methods and constructors that the class declares with none of the access flags. */
-    List<Member> declared(String type, int excludedFlags) {
+    List<Member> declared(String type, AccessFlag... excluded) {
         return file(type).stream()
                 .flatMap(file -> file.methods().entrySet().stream())
-                .filter(method -> (method.getValue() & excludedFlags) == 0)
+                .filter(method ->
+                        Arrays.stream(excluded).noneMatch(method.getValue().flags()::has))
                 .map(Map.Entry::getKey)
                 .toList();
     }
@@ -81,7 +98,7 @@ final class ClassFiles {
     Optional<Member> resolve(Member method) {
         return hierarchy(method.owner()).stream()
                 .map(method::in)
-                .filter(one -> !hasFlag(one, Opcodes.ACC_ABSTRACT).orElse(true))
+                .filter(one -> !hasFlag(one, AccessFlag.ABSTRACT).orElse(true))
                 .findFirst();
     }
 
@@ -100,7 +117,7 @@ final class ClassFiles {
     boolean isFunctional(String type) {
         return isInterface(type)
                 && hierarchy(type).stream()
-                                .flatMap(one -> declared(one, Opcodes.ACC_STATIC).stream())
+                                .flatMap(one -> declared(one, AccessFlag.STATIC).stream())
                                 .map(method -> method.in(type))
                                 .filter(method -> resolve(method).isEmpty())
                                 .map(Member::name)
@@ -111,56 +128,48 @@ final class ClassFiles {
 
     boolean isInterface(String type) {
         return file(type)
-                .filter(file -> (file.reader().getAccess() & Opcodes.ACC_INTERFACE) != 0)
+                .filter(file -> file.model().flags().has(AccessFlag.INTERFACE))
                 .isPresent();
     }
 
     boolean isPrivate(Member method) {
-        return hasFlag(method, Opcodes.ACC_PRIVATE).orElse(false);
+        return hasFlag(method, AccessFlag.PRIVATE).orElse(false);
     }
 
-    private Optional<Boolean> hasFlag(Member method, int flag) {
-        return file(method.owner()).map(file -> file.methods().get(method)).map(access -> (access & flag) != 0);
+    private Optional<Boolean> hasFlag(Member method, AccessFlag flag) {
+        return model(method).map(model -> model.flags().has(flag));
     }
 
-    void visit(Member method, MethodVisitor instructions) {
-        ClassVisitor selector = new ClassVisitor(SpringAsmInfo.ASM_VERSION) {
-            @Override
-            public @Nullable MethodVisitor visitMethod(
-                    int access, String name, String descriptor, String signature, String[] thrown) {
-                return name.equals(method.name()) && descriptor.equals(method.descriptor()) ? instructions : null;
-            }
-        };
-        file(method.owner()).ifPresent(file -> file.reader().accept(selector, WITHOUT_METADATA));
+    /** Returns the exception handlers of the method, followed by its instructions and labels. Empty if its code is unknown. */
+    List<CodeElement> code(Member method) {
+        return model(method)
+                .flatMap(MethodModel::code)
+                .map(CodeModel::elementList)
+                .orElse(List.of());
     }
 
-    private Optional<ClassFile> file(String type) {
+    private Optional<MethodModel> model(Member method) {
+        return file(method.owner()).map(file -> file.methods().get(method));
+    }
+
+    private Optional<Parsed> file(String type) {
         return files.computeIfAbsent(type, this::read);
     }
 
-    private Optional<ClassFile> read(String type) {
+    private Optional<Parsed> read(String type) {
         try (InputStream bytecode = origin.getResourceAsStream("/" + type + ".class")) {
             if (bytecode == null) {
                 return Optional.empty();
             }
-            ClassFile file = new ClassFile(new ClassReader(bytecode), new LinkedHashMap<>(), new HashSet<>());
-            ClassVisitor collector = new ClassVisitor(SpringAsmInfo.ASM_VERSION) {
-                @Override
-                public @Nullable FieldVisitor visitField(
-                        int access, String name, String descriptor, String signature, Object value) {
-                    file.fields().add(name);
-                    return null;
-                }
-
-                @Override
-                public @Nullable MethodVisitor visitMethod(
-                        int access, String name, String descriptor, String signature, String[] thrown) {
-                    file.methods().put(new Member(type, name, descriptor), access);
-                    return null;
-                }
-            };
-            file.reader().accept(collector, ClassReader.SKIP_CODE);
-            return Optional.of(file);
+            ClassModel model = PARSER.parse(bytecode.readAllBytes());
+            Map<Member, MethodModel> methods = new LinkedHashMap<>();
+            for (MethodModel method : model.methods()) {
+                methods.put(new Member(type, method.methodName().stringValue(), method.methodTypeSymbol()), method);
+            }
+            Set<String> fields = model.fields().stream()
+                    .map(field -> field.fieldName().stringValue())
+                    .collect(Collectors.toSet());
+            return Optional.of(new Parsed(model, methods, fields));
         } catch (IOException | IllegalArgumentException e) {
             LogFactory.getLog(ClassFiles.class).debug("Cannot check " + type + " for calls through 'this'", e);
             return Optional.empty();

@@ -3,6 +3,11 @@ package io.matriarch.spring;
 import io.matriarch.spring.ClassFiles.Member;
 import io.matriarch.spring.ValueFlow.Closure;
 import io.matriarch.spring.ValueFlow.Value;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.TypeKind;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.ConstantDescs;
+import java.lang.reflect.AccessFlag;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -15,8 +20,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import org.springframework.asm.Opcodes;
-import org.springframework.asm.Type;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 
 /**
@@ -67,7 +70,7 @@ final class SelfInvocations {
         this.factory = Optional.ofNullable(bean.factory()).map(Member::of).orElse(null);
         this.guarded = guarded;
         this.files = new ClassFiles(type);
-        this.hierarchy = files.hierarchy(Type.getInternalName(type));
+        this.hierarchy = files.hierarchy(ClassFiles.nameOf(type));
         guarded.keySet().forEach(method -> guardedCode.put(Member.of(method), method));
     }
 
@@ -77,7 +80,7 @@ final class SelfInvocations {
      */
     void reject(List<Method> methods, Predicate<Method> isCalledBySpring) {
         List<Method> helpers = new ArrayList<>();
-        List<Member> entries = new ArrayList<>(files.declared(hierarchy.get(0), 0));
+        List<Member> entries = new ArrayList<>(files.declared(hierarchy.get(0)));
         entries.removeIf(member -> !member.isConstructor());
         if (factory != null) {
             entries.add(factory);
@@ -202,7 +205,7 @@ final class SelfInvocations {
 
         private String problem() {
             if (entry.equals(factory)) {
-                return Type.getObjectType(entry.owner()).getClassName() + "." + entry.name()
+                return entry.owner().replace('/', '.') + "." + entry.name()
                         + "() calls, schedules or stores it on the new object, which bypasses the guard. Pass a setting to the"
                         + " constructor. Move any other call to another bean, and inject " + type.getSimpleName()
                         + " there.";
@@ -216,7 +219,7 @@ final class SelfInvocations {
         }
 
         @Override
-        public Value invoke(int opcode, Member method, List<Value> arguments) {
+        public Value invoke(Opcode opcode, Member method, List<Value> arguments) {
             if (entry.equals(factory)
                     && method.isConstructor()
                     && method.owner().equals(hierarchy.get(0))) {
@@ -228,8 +231,8 @@ final class SelfInvocations {
             if (method.owner().equals("java/util/Objects") && method.name().equals("requireNonNull")) {
                 return arguments.get(0);
             }
-            boolean isStatic = opcode == Opcodes.INVOKESTATIC;
-            boolean isVirtual = !isStatic && opcode != Opcodes.INVOKESPECIAL;
+            boolean isStatic = opcode == Opcode.INVOKESTATIC;
+            boolean isVirtual = !isStatic && opcode != Opcode.INVOKESPECIAL;
             if (isStatic ? hierarchy.contains(method.owner()) : arguments.get(0).isBean()) {
                 return call(method, isVirtual, arguments);
             }
@@ -249,7 +252,7 @@ final class SelfInvocations {
             if (method.isConstructor()) {
                 return passed.or(holder(method.owner()));
             }
-            String returned = Type.getReturnType(method.descriptor()).getInternalName();
+            String returned = ClassFiles.nameOf(method.type().returnType());
             boolean isWrapper =
                     files.isFunctional(returned) || files.hierarchy(returned).contains("java/lang/Runnable");
             return isWrapper ? result.or(passed) : result;
@@ -258,11 +261,11 @@ final class SelfInvocations {
         /** A method that receives a lambda as an {@code Object} does not run it, but can keep it for any other code. */
         private void loseData(Member method, List<Value> arguments, int firstParameter) {
             int slot = firstParameter;
-            for (Type parameter : Type.getArgumentTypes(method.descriptor())) {
-                if (parameter.equals(Type.getType(Object.class))) {
+            for (ClassDesc parameter : method.type().parameterList()) {
+                if (parameter.equals(ConstantDescs.CD_Object)) {
                     lose(arguments.get(slot));
                 }
-                slot += parameter.getSize();
+                slot += TypeKind.from(parameter).slotSize();
             }
         }
 
@@ -277,14 +280,14 @@ final class SelfInvocations {
             Set<Closure> closures = new LinkedHashSet<>();
             arguments.stream().skip(firstParameter).forEach(argument -> closures.addAll(argument.closures()));
             int slot = firstParameter;
-            for (Type parameter : Type.getArgumentTypes(method.descriptor())) {
-                if (arguments.get(slot).isBean() && files.isInterface(parameter.getInternalName())) {
-                    files.hierarchy(parameter.getInternalName()).stream()
+            for (ClassDesc parameter : method.type().parameterList()) {
+                if (arguments.get(slot).isBean() && files.isInterface(ClassFiles.nameOf(parameter))) {
+                    files.hierarchy(ClassFiles.nameOf(parameter)).stream()
                             .filter(files::isInterface)
-                            .flatMap(one -> files.declared(one, Opcodes.ACC_STATIC | Opcodes.ACC_PRIVATE).stream())
+                            .flatMap(one -> files.declared(one, AccessFlag.STATIC, AccessFlag.PRIVATE).stream())
                             .forEach(one -> closures.add(new Closure(one, true, List.of(Value.BEAN))));
                 }
-                slot += parameter.getSize();
+                slot += TypeKind.from(parameter).slotSize();
             }
             return Value.running(closures);
         }
@@ -294,7 +297,7 @@ final class SelfInvocations {
             Set<Closure> closures = new LinkedHashSet<>();
             files.hierarchy(owner).stream()
                     .filter(one -> isNear(one) && !hierarchy.contains(one))
-                    .flatMap(one -> files.declared(one, Opcodes.ACC_STATIC | Opcodes.ACC_PRIVATE).stream())
+                    .flatMap(one -> files.declared(one, AccessFlag.STATIC, AccessFlag.PRIVATE).stream())
                     .filter(one -> !one.isConstructor())
                     .forEach(one -> closures.add(new Closure(one, false, List.of(Value.HOLDER))));
             return Value.running(closures);

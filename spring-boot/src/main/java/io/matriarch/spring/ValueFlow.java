@@ -1,6 +1,35 @@
 package io.matriarch.spring;
 
 import io.matriarch.spring.ClassFiles.Member;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.Label;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.TypeKind;
+import java.lang.classfile.instruction.ArrayLoadInstruction;
+import java.lang.classfile.instruction.ArrayStoreInstruction;
+import java.lang.classfile.instruction.BranchInstruction;
+import java.lang.classfile.instruction.ConstantInstruction;
+import java.lang.classfile.instruction.ConvertInstruction;
+import java.lang.classfile.instruction.ExceptionCatch;
+import java.lang.classfile.instruction.FieldInstruction;
+import java.lang.classfile.instruction.InvokeDynamicInstruction;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.classfile.instruction.LabelTarget;
+import java.lang.classfile.instruction.LoadInstruction;
+import java.lang.classfile.instruction.LookupSwitchInstruction;
+import java.lang.classfile.instruction.MonitorInstruction;
+import java.lang.classfile.instruction.NewMultiArrayInstruction;
+import java.lang.classfile.instruction.NewObjectInstruction;
+import java.lang.classfile.instruction.OperatorInstruction;
+import java.lang.classfile.instruction.ReturnInstruction;
+import java.lang.classfile.instruction.StackInstruction;
+import java.lang.classfile.instruction.StoreInstruction;
+import java.lang.classfile.instruction.SwitchCase;
+import java.lang.classfile.instruction.TableSwitchInstruction;
+import java.lang.classfile.instruction.ThrowInstruction;
+import java.lang.classfile.instruction.TypeCheckInstruction;
+import java.lang.constant.DirectMethodHandleDesc;
+import java.lang.constant.MethodTypeDesc;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -10,18 +39,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.springframework.asm.Handle;
-import org.springframework.asm.Label;
-import org.springframework.asm.MethodVisitor;
-import org.springframework.asm.Opcodes;
-import org.springframework.asm.SpringAsmInfo;
-import org.springframework.asm.Type;
 
 /**
  * Follows references to a bean through the operand stack and the local variables of one method. Reads a method with a loop until no
  * value changes. As in the JVM, a {@code long} or a {@code double} takes two slots.
  */
-final class ValueFlow extends MethodVisitor {
+final class ValueFlow {
     /** The certain referent of a slot. */
     enum Kind {
         /** The bean itself, not its proxy. */
@@ -78,12 +101,10 @@ final class ValueFlow extends MethodVisitor {
     /** The values that can reach a label. */
     private record Frame(List<Value> stack, Map<Integer, Value> locals) {}
 
-    private record TryBlock(Label start, Label end, Label handler) {}
-
     /** Receives the instructions through which a value leaves or enters the method. Arguments start with the receiver. */
     interface Effects {
         /** Returns the result, or the new object for a constructor. */
-        Value invoke(int opcode, Member method, List<Value> arguments);
+        Value invoke(Opcode opcode, Member method, List<Value> arguments);
 
         Value read(String owner, String field);
 
@@ -93,34 +114,17 @@ final class ValueFlow extends MethodVisitor {
         void lose(Value value);
     }
 
-    /** The change in the size of the stack for each opcode without an operand, as a digit that is 4 too high. */
-    private static final String STACK_CHANGES = "4555555556655566" // 0: constants
-            + ".".repeat(30) // 16: instructions with operands
-            + "34343333" // 46: array loads
-            + ".".repeat(25) // 54: stores
-            + "10101111" // 79: array stores
-            + "32......." // 87: pop, and the instructions that copy slots
-            + "3232".repeat(5) // 96: add, subtract, multiply, divide, remainder
-            + "4444333333323232." // 116: negate, shift, and, or, xor, iinc
-            + "545334455343444" // 133: conversions
-            + "13311"; // 148: comparisons
-
     private final Effects effects;
-    private final Map<Integer, Frame> frames;
-
-    /** Each pass has new labels, but meets them in the same order. The position in that order is the key of a frame. */
-    private final Map<Label, Integer> positions = new HashMap<>();
-
+    private final Map<Label, Frame> frames;
     private final Set<Label> visited = new HashSet<>();
-    private final List<TryBlock> tryBlocks = new ArrayList<>();
+    private final List<ExceptionCatch> tryBlocks = new ArrayList<>();
     private final List<Value> returned = new ArrayList<>();
     private Map<Integer, Value> locals = new HashMap<>();
     private List<Value> stack = new ArrayList<>();
     private boolean fallsThrough = true;
     private boolean needsAnotherPass;
 
-    private ValueFlow(List<Value> arguments, Effects effects, Map<Integer, Frame> frames) {
-        super(SpringAsmInfo.ASM_VERSION);
+    private ValueFlow(List<Value> arguments, Effects effects, Map<Label, Frame> frames) {
         this.effects = effects;
         this.frames = frames;
         for (int slot = 0; slot < arguments.size(); slot++) {
@@ -130,11 +134,12 @@ final class ValueFlow extends MethodVisitor {
 
     /** Reports the effects of the method, and returns its result. */
     static Value follow(ClassFiles files, Member method, List<Value> arguments, Effects effects) {
-        Map<Integer, Frame> frames = new HashMap<>();
+        Map<Label, Frame> frames = new HashMap<>();
+        List<CodeElement> code = files.code(method);
         ValueFlow pass;
         do {
             pass = new ValueFlow(arguments, effects, frames);
-            files.visit(method, pass);
+            code.forEach(pass::apply);
         } while (pass.needsAnotherPass);
         return pass.returned.stream().reduce(Value::or).orElse(Value.OTHER);
     }
@@ -152,77 +157,91 @@ final class ValueFlow extends MethodVisitor {
         return values;
     }
 
-    @Override
-    public void visitInsn(int opcode) {
-        if (opcode >= Opcodes.DUP && opcode <= Opcodes.DUP2_X2) {
-            int copied = (opcode - Opcodes.DUP) / 3 + 1;
-            List<Value> top = pop(copied + (opcode - Opcodes.DUP) % 3);
-            stack.addAll(top.subList(top.size() - copied, top.size()));
-            stack.addAll(top);
-        } else if (opcode == Opcodes.SWAP) {
-            List<Value> top = pop(2);
-            stack.addAll(List.of(top.get(1), top.get(0)));
-        } else if (opcode == Opcodes.AASTORE) {
-            effects.lose(pop(3).get(2));
-        } else if (opcode == Opcodes.MONITORENTER || opcode == Opcodes.MONITOREXIT) {
-            pop(1);
-        } else if (opcode < STACK_CHANGES.length()) {
-            int change = STACK_CHANGES.charAt(opcode) - '4';
-            pop(Math.max(0, -change));
-            push(Value.OTHER, Math.max(0, change));
-        } else if (opcode != Opcodes.ARRAYLENGTH) { // return or throw
-            if (opcode == Opcodes.ARETURN) {
-                returned.addAll(pop(1));
-            }
-            fallsThrough = false;
-        }
+    /** Replaces operands with a result that is not the bean. */
+    private void compute(int operandSlots, int resultSlots) {
+        pop(operandSlots);
+        push(Value.OTHER, resultSlots);
     }
 
-    @Override
-    public void visitIntInsn(int opcode, int operand) {
-        push(Value.OTHER, opcode == Opcodes.NEWARRAY ? 0 : 1);
-    }
-
-    @Override
-    public void visitLdcInsn(Object constant) {
-        push(Value.OTHER, constant instanceof Long || constant instanceof Double ? 2 : 1);
-    }
-
-    @Override
-    public void visitVarInsn(int opcode, int slot) {
-        switch (opcode) {
-            case Opcodes.ALOAD -> stack.add(locals.getOrDefault(slot, Value.OTHER));
-            case Opcodes.ASTORE -> {
-                locals.put(slot, pop(1).get(0));
+    private void apply(CodeElement element) {
+        switch (element) {
+            case ExceptionCatch block -> tryBlocks.add(block);
+            case LabelTarget target -> reach(target.label());
+            case ConstantInstruction constant -> compute(0, constant.typeKind().slotSize());
+            case LoadInstruction load
+            when load.typeKind() == TypeKind.REFERENCE -> stack.add(locals.getOrDefault(load.slot(), Value.OTHER));
+            case LoadInstruction load -> compute(0, load.typeKind().slotSize());
+            case StoreInstruction store
+            when store.typeKind() == TypeKind.REFERENCE -> {
+                locals.put(store.slot(), pop(1).getFirst());
                 jumpToHandlers();
             }
-            case Opcodes.ILOAD, Opcodes.FLOAD -> push(Value.OTHER, 1);
-            case Opcodes.LLOAD, Opcodes.DLOAD -> push(Value.OTHER, 2);
-            case Opcodes.LSTORE, Opcodes.DSTORE -> pop(2);
-            default -> pop(1);
+            case StoreInstruction store -> pop(store.typeKind().slotSize());
+            case ArrayLoadInstruction load -> compute(2, load.typeKind().slotSize());
+            case ArrayStoreInstruction store ->
+                effects.lose(pop(2 + store.typeKind().slotSize()).getLast());
+            case ConvertInstruction convert ->
+                compute(convert.fromType().slotSize(), convert.toType().slotSize());
+            case OperatorInstruction operator ->
+                operate(operator.opcode(), operator.typeKind().slotSize());
+            case StackInstruction instruction -> rearrange(instruction.opcode());
+            case MonitorInstruction _ -> pop(1);
+            case NewObjectInstruction _ -> compute(0, 1);
+            case NewMultiArrayInstruction array -> compute(array.dimensions(), 1);
+            case TypeCheckInstruction check when check.opcode() == Opcode.INSTANCEOF -> compute(1, 1);
+            case FieldInstruction field -> access(field);
+            case InvokeInstruction call -> invoke(call);
+            case InvokeDynamicInstruction call -> capture(call);
+            case BranchInstruction branch -> branch(branch.opcode(), branch.target());
+            case TableSwitchInstruction table -> select(table.defaultTarget(), table.cases());
+            case LookupSwitchInstruction lookup -> select(lookup.defaultTarget(), lookup.cases());
+            case ReturnInstruction exit
+            when exit.typeKind() == TypeKind.REFERENCE -> {
+                returned.addAll(pop(1));
+                fallsThrough = false;
+            }
+            case ReturnInstruction _, ThrowInstruction _ -> fallsThrough = false;
+            default -> {} // a cast, or an instruction that changes no reference and no size of the stack
         }
     }
 
-    @Override
-    public void visitTypeInsn(int opcode, String type) {
-        if (opcode == Opcodes.INSTANCEOF) {
-            pop(1);
-        }
-        push(Value.OTHER, opcode == Opcodes.NEW || opcode == Opcodes.INSTANCEOF ? 1 : 0);
-    }
-
-    @Override
-    public void visitMultiANewArrayInsn(String descriptor, int dimensions) {
-        pop(dimensions - 1);
-    }
-
-    @Override
-    public void visitFieldInsn(int opcode, String owner, String name, String descriptor) {
-        int slots = Type.getType(descriptor).getSize();
+    private void operate(Opcode opcode, int slots) {
         switch (opcode) {
-            case Opcodes.GETSTATIC -> push(Value.OTHER, slots);
-            case Opcodes.PUTSTATIC -> effects.lose(pop(slots).get(0));
-            case Opcodes.PUTFIELD -> effects.write(owner, name, pop(1 + slots).get(1));
+            case ARRAYLENGTH, INEG, LNEG, FNEG, DNEG -> compute(slots, slots);
+            case ISHL, ISHR, IUSHR, LSHL, LSHR, LUSHR -> compute(slots + 1, slots);
+            case LCMP, FCMPL, FCMPG, DCMPL, DCMPG -> compute(2 * slots, 1);
+            default -> compute(2 * slots, slots);
+        }
+    }
+
+    private void rearrange(Opcode opcode) {
+        switch (opcode) {
+            case POP -> pop(1);
+            case POP2 -> pop(2);
+            case DUP -> duplicate(1, 0);
+            case DUP_X1 -> duplicate(1, 1);
+            case DUP_X2 -> duplicate(1, 2);
+            case DUP2 -> duplicate(2, 0);
+            case DUP2_X1 -> duplicate(2, 1);
+            case DUP2_X2 -> duplicate(2, 2);
+            default -> stack.addAll(pop(2).reversed()); // SWAP
+        }
+    }
+
+    private void duplicate(int copied, int skipped) {
+        List<Value> top = pop(copied + skipped);
+        stack.addAll(top.subList(skipped, top.size()));
+        stack.addAll(top);
+    }
+
+    private void access(FieldInstruction field) {
+        String owner = field.owner().asInternalName();
+        String name = field.name().stringValue();
+        int slots = TypeKind.from(field.typeSymbol()).slotSize();
+        switch (field.opcode()) {
+            case GETSTATIC -> push(Value.OTHER, slots);
+            case PUTSTATIC -> effects.lose(pop(slots).get(0));
+            case PUTFIELD -> effects.write(owner, name, pop(1 + slots).get(1));
             default -> {
                 pop(1);
                 push(effects.read(owner, name), slots);
@@ -230,73 +249,64 @@ final class ValueFlow extends MethodVisitor {
         }
     }
 
-    /** Includes a receiver. */
-    private static int argumentSlots(String descriptor) {
-        return Type.getArgumentsAndReturnSizes(descriptor) >> 2;
+    private static int parameterSlots(MethodTypeDesc type) {
+        return type.parameterList().stream()
+                .map(TypeKind::from)
+                .mapToInt(TypeKind::slotSize)
+                .sum();
     }
 
-    @Override
-    public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
-        Member method = new Member(owner, name, descriptor);
-        List<Value> arguments = pop(argumentSlots(descriptor) - (opcode == Opcodes.INVOKESTATIC ? 1 : 0));
-        Value result = effects.invoke(opcode, method, arguments);
+    private void invoke(InvokeInstruction call) {
+        Member method = new Member(call.owner().asInternalName(), call.name().stringValue(), call.typeSymbol());
+        List<Value> arguments = pop(parameterSlots(method.type()) + (call.opcode() == Opcode.INVOKESTATIC ? 0 : 1));
+        Value result = effects.invoke(call.opcode(), method, arguments);
         if (method.isConstructor() && !stack.isEmpty()) {
             stack.set(stack.size() - 1, result); // the compiler has made a copy of the new object
         }
-        push(result, Type.getReturnType(descriptor).getSize());
+        push(result, TypeKind.from(method.type().returnType()).slotSize());
     }
 
     /** Lambdas and method references. A lambda can also run the closures that it captures. */
-    @Override
-    public void visitInvokeDynamicInsn(String name, String descriptor, Handle bootstrap, Object... constants) {
-        List<Value> captured = pop(argumentSlots(descriptor) - 1);
+    private void capture(InvokeDynamicInstruction call) {
+        List<Value> captured = pop(parameterSlots(call.typeSymbol()));
         Value lambda = Value.OTHER;
-        if (bootstrap.getOwner().equals("java/lang/invoke/LambdaMetafactory")
-                && constants[1] instanceof Handle body
-                && captured.stream().anyMatch(Value::isKnown)) {
+        if (captured.stream().anyMatch(Value::isKnown)
+                && ClassFiles.nameOf(call.bootstrapMethod().owner()).equals("java/lang/invoke/LambdaMetafactory")
+                && call.bootstrapArgs().get(1) instanceof DirectMethodHandleDesc body) {
             Closure closure = new Closure(
-                    new Member(body.getOwner(), body.getName(), body.getDesc()),
-                    body.getTag() == Opcodes.H_INVOKEVIRTUAL || body.getTag() == Opcodes.H_INVOKEINTERFACE,
+                    new Member(
+                            ClassFiles.nameOf(body.owner()),
+                            body.methodName(),
+                            MethodTypeDesc.ofDescriptor(body.lookupDescriptor())),
+                    body.kind() == DirectMethodHandleDesc.Kind.VIRTUAL
+                            || body.kind() == DirectMethodHandleDesc.Kind.INTERFACE_VIRTUAL,
                     captured.stream().map(value -> value.limit(1)).toList());
             lambda = captured.stream().reduce(Value.running(Set.of(closure)), Value::or);
         }
-        push(lambda, Type.getReturnType(descriptor).getSize());
+        push(lambda, TypeKind.from(call.typeSymbol().returnType()).slotSize());
     }
 
-    @Override
-    public void visitJumpInsn(int opcode, Label target) {
-        if (opcode != Opcodes.GOTO) {
-            pop(opcode >= Opcodes.IF_ICMPEQ && opcode <= Opcodes.IF_ACMPNE ? 2 : 1);
-        }
+    private void branch(Opcode opcode, Label target) {
+        int operands = switch (opcode) {
+            case GOTO, GOTO_W -> 0;
+            case IF_ICMPEQ, IF_ICMPNE, IF_ICMPLT, IF_ICMPGE, IF_ICMPGT, IF_ICMPLE, IF_ACMPEQ, IF_ACMPNE -> 2;
+            default -> 1;
+        };
+        pop(operands);
         jumpTo(target);
-        fallsThrough = opcode != Opcodes.GOTO;
+        fallsThrough = operands > 0;
     }
 
-    @Override
-    public void visitTableSwitchInsn(int min, int max, Label otherwise, Label... cases) {
-        visitSwitch(otherwise, cases);
-    }
-
-    @Override
-    public void visitLookupSwitchInsn(Label otherwise, int[] keys, Label[] cases) {
-        visitSwitch(otherwise, cases);
-    }
-
-    private void visitSwitch(Label otherwise, Label[] cases) {
+    private void select(Label otherwise, List<SwitchCase> cases) {
         pop(1);
         jumpTo(otherwise);
-        List.of(cases).forEach(this::jumpTo);
+        cases.forEach(one -> jumpTo(one.target()));
         fallsThrough = false;
-    }
-
-    @Override
-    public void visitTryCatchBlock(Label start, Label end, Label handler, String exception) {
-        tryBlocks.add(new TryBlock(start, end, handler));
     }
 
     private void jumpToHandlers() {
         tryBlocks.stream()
-                .filter(block -> visited.contains(block.start()) && !visited.contains(block.end()))
+                .filter(block -> visited.contains(block.tryStart()) && !visited.contains(block.tryEnd()))
                 .forEach(block -> merge(block.handler(), List.of(Value.OTHER)));
     }
 
@@ -306,7 +316,7 @@ final class ValueFlow extends MethodVisitor {
 
     private void merge(Label target, List<Value> operands) {
         Frame merged = new Frame(new ArrayList<>(operands), new HashMap<>(locals));
-        Frame earlier = frames.put(position(target), merged);
+        Frame earlier = frames.put(target, merged);
         if (earlier != null) {
             for (int slot = 0; slot < Math.min(operands.size(), earlier.stack().size()); slot++) {
                 merged.stack().set(slot, operands.get(slot).or(earlier.stack().get(slot)));
@@ -317,16 +327,11 @@ final class ValueFlow extends MethodVisitor {
                 visited.contains(target) && (earlier == null || !merged.locals().equals(earlier.locals()));
     }
 
-    private int position(Label label) {
-        return positions.computeIfAbsent(label, _ -> positions.size());
-    }
-
-    @Override
-    public void visitLabel(Label label) {
+    private void reach(Label label) {
         if (fallsThrough) {
             jumpTo(label);
         }
-        Frame frame = frames.getOrDefault(position(label), new Frame(List.of(), Map.of()));
+        Frame frame = frames.getOrDefault(label, new Frame(List.of(), Map.of()));
         stack = new ArrayList<>(frame.stack());
         locals = new HashMap<>(frame.locals());
         fallsThrough = true;
