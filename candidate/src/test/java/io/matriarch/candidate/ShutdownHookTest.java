@@ -2,13 +2,14 @@ package io.matriarch.candidate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.candidate.internal.concurrent.ShutdownHook;
 import io.matriarch.harness.process.ChildProcess;
 import io.matriarch.harness.process.ProcessCommand;
 import io.matriarch.junit.VerifyTier;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,6 +27,14 @@ class ShutdownHookTest extends TwoSessions {
                 new CountDownLatch(1).await();
             } finally {
                 System.out.println("stopped");
+            }
+        }
+
+        private static void workAndExit() {
+            try {
+                work();
+            } catch (InterruptedException e) {
+                System.exit(3);
             }
         }
 
@@ -51,6 +60,35 @@ class ShutdownHookTest extends TwoSessions {
                     session.candidacy("/e")
                             .whileLeading(leadership -> System.exit(3))
                             .start();
+                case "exit in a listener" ->
+                    session.candidacy("/e")
+                            .listener(event -> {
+                                if (event instanceof CandidacyEvent.Leading) {
+                                    System.exit(3);
+                                }
+                            })
+                            .start();
+                case "exit in a job" ->
+                    session.job("/e", Schedule.every(Duration.ofMillis(100)), due -> System.exit(3));
+                case "exit in a virtual thread" ->
+                    session.candidacy("/e")
+                            .whileLeading(leadership -> {
+                                Thread.startVirtualThread(() -> System.exit(3));
+                                work();
+                            })
+                            .start();
+                case "exit when interrupted" ->
+                    session.candidacy("/e")
+                            .whileLeading(leadership -> workAndExit())
+                            .start();
+                case "exit in the overrun callback" -> {
+                    // Keeps the hook waiting for longer than the test runs.
+                    ShutdownHook.add(new CompletableFuture<>()::join, new CompletableFuture<>());
+                    session.candidacy("/e")
+                            .overrun(leadership -> System.exit(3))
+                            .whileLeading(leadership -> workAndExit())
+                            .start();
+                }
                 default ->
                     session.candidacy("/e").whileLeading(leadership -> work()).start();
             }
@@ -87,11 +125,20 @@ class ShutdownHookTest extends TwoSessions {
         assertThat(server.temporaryPaths("/e")).hasSize(1);
     }
 
-    @Test
-    void systemExitInATask_doesNotWaitForThatTask() {
-        try (ChildProcess service = start("exit")) {
+    @ParameterizedTest
+    @ValueSource(strings = {"exit", "exit in a listener", "exit in a job", "exit in a virtual thread"})
+    void systemExit_closesNothing_andKeepsThePlaceUntilTheProcessHasExited(String kind) {
+        try (ChildProcess service = start(kind)) {
             assertThat(service.awaitExit()).isEqualTo(3);
+            assertThat(service.reader().lines()).doesNotContain("stopped");
         }
+        assertThat(server.temporaryPaths("/e")).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"exit when interrupted", "exit in the overrun callback"})
+    void systemExitAfterSigterm_endsTheProcess_whichKeepsItsPlaceUntilThen(String kind) {
+        assertThat(stop(kind)).contains("stopped");
         assertThat(server.temporaryPaths("/e")).hasSize(1);
     }
 }

@@ -1,10 +1,11 @@
 package io.matriarch.candidate.internal.concurrent;
 
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +15,11 @@ import org.jspecify.annotations.Nullable;
  * no class loader alive. Thread-safe.
  */
 public final class ShutdownHook {
-    private static final long EXIT_CHECK_MILLIS = 100;
+    /** An overrun callback that takes longer may be inside {@code System.exit}, where it waits for this hook. */
+    private static final long CALLBACK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /** The deadline of each overrun callback in progress. */
+    private static final Map<Thread, Long> CALLBACKS = new ConcurrentHashMap<>();
 
     private static final Set<Runnable> CLOSERS = new HashSet<>();
     private static @Nullable Thread hook;
@@ -26,12 +31,22 @@ public final class ShutdownHook {
         synchronized (CLOSERS) {
             CLOSERS.add(close);
             if (hook == null) {
-                Thread thread = new Thread(ShutdownHook::run, "matriarch-shutdown");
+                Thread thread = new HookThread();
                 hook = thread;
                 unlessShuttingDown(() -> Runtime.getRuntime().addShutdownHook(thread));
             }
         }
         CompletableFuture<Void> _ = closed.thenRun(() -> remove(close));
+    }
+
+    /** Runs an overrun callback. It must be able to end the process at once, so the hook stops waiting if the callback does not return. */
+    public static void runOverrunCallback(Runnable callback) {
+        CALLBACKS.put(Thread.currentThread(), System.nanoTime() + CALLBACK_NANOS);
+        try {
+            callback.run();
+        } finally {
+            CALLBACKS.remove(Thread.currentThread());
+        }
     }
 
     private static void remove(Runnable close) {
@@ -53,10 +68,10 @@ public final class ShutdownHook {
         }
     }
 
-    private static void run() {
+    private static void closeAll() {
         List<Runnable> closers;
         synchronized (CLOSERS) {
-            closers = isExitCalled() ? List.of() : List.copyOf(CLOSERS);
+            closers = List.copyOf(CLOSERS);
         }
         CountDownLatch closed = new CountDownLatch(closers.size());
         UserThreads threads = new UserThreads("matriarch-shutdown");
@@ -72,7 +87,9 @@ public final class ShutdownHook {
         try {
             boolean isOver = false;
             while (!isOver) {
-                isOver = closed.await(EXIT_CHECK_MILLIS, TimeUnit.MILLISECONDS) || isExitCalled();
+                isOver = closed.await(CALLBACK_NANOS, TimeUnit.NANOSECONDS)
+                        || CALLBACKS.values().stream()
+                                .anyMatch(deadline -> Deadline.isDue(deadline, System.nanoTime()));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -80,13 +97,23 @@ public final class ShutdownHook {
     }
 
     /**
-     * Whether a thread is inside {@code System.exit}, which never returns. It may be a task that the hook would wait for, or an overrun
-     * callback that must stop the process at once.
+     * Does not start after {@code System.exit}, which never returns: its caller may be a task that the hook would wait for. The JDK starts
+     * hooks on the thread that has initiated the shutdown. On a JVM that did not, the exit would wait for the closers' timeouts.
      */
-    private static boolean isExitCalled() {
-        return Thread.getAllStackTraces().values().stream()
-                .flatMap(Arrays::stream)
-                .anyMatch(frame -> frame.getClassName().equals(Runtime.class.getName())
-                        && frame.getMethodName().equals("exit"));
+    private static final class HookThread extends Thread {
+        HookThread() {
+            super(ShutdownHook::closeAll, "matriarch-shutdown");
+        }
+
+        @Override
+        public void start() {
+            boolean isExit = StackWalker.getInstance()
+                    .walk(frames ->
+                            frames.anyMatch(frame -> frame.getClassName().equals(Runtime.class.getName())
+                                    && frame.getMethodName().equals("exit")));
+            if (!isExit) {
+                super.start();
+            }
+        }
     }
 }

@@ -4,6 +4,7 @@ import io.matriarch.candidate.Leadership;
 import io.matriarch.candidate.Problem;
 import io.matriarch.candidate.internal.concurrent.Deadline;
 import io.matriarch.candidate.internal.concurrent.SerialExecutor;
+import io.matriarch.candidate.internal.concurrent.ShutdownHook;
 import io.matriarch.candidate.internal.session.Problems;
 import io.matriarch.candidate.internal.session.Session;
 import io.matriarch.candidate.internal.session.WarningLimiter;
@@ -126,7 +127,8 @@ final class StoppingWork {
         if (!leases.replace(lease, State.STOPPING, State.STUCK)) {
             return;
         }
-        new SerialExecutor(session.userThreads()).execute(() -> overrun.accept(lease));
+        new SerialExecutor(session.userThreads())
+                .execute(() -> ShutdownHook.runOverrunCallback(() -> overrun.accept(lease)));
         listener.runIfStalled();
         String outcome = abandonAfter == null
                 ? "No other candidate can lead until it returns or this session ends. " + LeaseResources.STUCK_ADVICE

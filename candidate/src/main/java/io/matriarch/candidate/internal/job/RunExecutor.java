@@ -6,6 +6,7 @@ import io.matriarch.candidate.Problem;
 import io.matriarch.candidate.internal.blocking.TimeLimit;
 import io.matriarch.candidate.internal.concurrent.Deadline;
 import io.matriarch.candidate.internal.concurrent.SerialExecutor;
+import io.matriarch.candidate.internal.concurrent.ShutdownHook;
 import io.matriarch.candidate.internal.election.LeaseResources;
 import io.matriarch.candidate.internal.session.Problems;
 import io.matriarch.candidate.internal.session.Session;
@@ -184,7 +185,7 @@ final class RunExecutor {
             problem.set(new Problem(Problem.Cause.OVERRUN, what));
             CompletableFuture<Void> _ = outcome.thenRun(problem::clear);
             session.warn(what);
-            settings.overrun().accept(lease);
+            ShutdownHook.runOverrunCallback(() -> settings.overrun().accept(lease));
         }
 
         private void perform() {
