@@ -26,27 +26,14 @@ public sealed interface CandidacyEvent {
     record SessionLost(long sessionId) implements CandidacyEvent {}
 
     /** An operation failed and will be retried. */
-    sealed interface Warning extends CandidacyEvent permits Troubled {
+    sealed interface Warning extends CandidacyEvent permits WarningEvent {
         /** Creates a warning, for example to test a listener. */
         static Warning of(String message) {
-            return new Troubled(message);
+            return new WarningEvent(message);
         }
 
         /** Returns a description of the operation, the path and the cause. */
         String message();
-    }
-
-    /**
-     * The class of every {@link Warning}, so that listeners receive the event under both names.
-     *
-     * @deprecated use {@link Warning} and {@link Warning#message()}
-     */
-    @Deprecated
-    record Troubled(String what) implements Warning {
-        @Override
-        public String message() {
-            return what;
-        }
     }
 
     /** The candidacy has ended, because it was closed or its single leadership is over. This is the last event. */

@@ -29,26 +29,4 @@ public final class ReadWriteLock {
     public DistributedLock writeLock() {
         return writeLock;
     }
-
-    /**
-     * The former name of {@link #readLock}.
-     *
-     * @deprecated use {@link #readLock}
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // its annotation is not a dependency
-    public DistributedLock reading() {
-        return readLock();
-    }
-
-    /**
-     * The former name of {@link #writeLock}.
-     *
-     * @deprecated use {@link #writeLock}
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // its annotation is not a dependency
-    public DistributedLock writing() {
-        return writeLock();
-    }
 }

@@ -12,8 +12,8 @@ import java.util.Optional;
  * delivered again if its consumer returns it or dies, so work may be done more than once. The cost of an item does not depend on the length
  * of the queue. Thread-safe.
  *
- * <p>The whole queue is in the servers' memory. Order and IDs are correct for the first 2^31 items of a path. The other limits, the
- * required permissions and the rules for older library versions are in docs/reference/recipes.md.
+ * <p>The whole queue is in the servers' memory. Order and IDs are correct for the first 2^31 items of a path. The other limits and the
+ * required permissions are in docs/reference/recipes.md.
  */
 public final class WorkQueue {
     private final PersistentQueue queue;

@@ -5,12 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.candidate.internal.job.JobInternals;
-import io.matriarch.candidate.internal.znode.Contenders;
-import io.matriarch.candidate.internal.znode.HandoverRequest;
-import io.matriarch.candidate.internal.znode.JobControl;
-import io.matriarch.candidate.internal.znode.LeaderRecord;
-import io.matriarch.candidate.internal.znode.ProcessIdentity;
-import io.matriarch.candidate.internal.znode.SequenceNumber;
 import io.matriarch.candidate.rolling.Application;
 import io.matriarch.candidate.rolling.Application.Candidate;
 import io.matriarch.candidate.rolling.Application.Claim;
@@ -33,7 +27,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -45,8 +38,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
-import org.apache.zookeeper.CreateMode;
-import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -61,8 +52,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Each earlier library, up to release 0.3.0, shares every recipe with the current one on one server, as in a rolling deployment or a
- * rollback. All run the same application, which is compiled against the oldest API; see {@link LibraryVersions}.
+ * The previous release of the library shares every recipe with the current one on one server, as in a rolling deployment or a rollback.
+ * Both run the same application, which is compiled against the previous API; see {@link LibraryVersions}.
  */
 @Timeout(120)
 @Execution(ExecutionMode.CONCURRENT) // each test has its own path, and mostly waits
@@ -89,16 +80,8 @@ class RollingDeploymentTest {
 
     /** The versions of the instances that start first and second. */
     enum Pair {
-        V1_THEN_NEW(Version.V1, Version.NEW),
-        NEW_THEN_V1(Version.NEW, Version.V1),
-        V2_THEN_NEW(Version.V2, Version.NEW),
-        NEW_THEN_V2(Version.NEW, Version.V2),
-        V3_THEN_NEW(Version.V3, Version.NEW),
-        NEW_THEN_V3(Version.NEW, Version.V3),
-        V4_THEN_NEW(Version.V4, Version.NEW),
-        NEW_THEN_V4(Version.NEW, Version.V4),
-        V5_THEN_NEW(Version.V5, Version.NEW),
-        NEW_THEN_V5(Version.NEW, Version.V5);
+        UPGRADE(Version.PREVIOUS, Version.NEW),
+        ROLLBACK(Version.NEW, Version.PREVIOUS);
 
         final Version first;
         final Version second;
@@ -114,22 +97,6 @@ class RollingDeploymentTest {
     @ParameterizedTest(name = "{0}")
     @EnumSource(Pair.class)
     @interface BothDirections {}
-
-    /** Runs a test for each earlier version. */
-    @Retention(RetentionPolicy.RUNTIME)
-    @ParameterizedTest(name = "{0}")
-    @EnumSource(
-            value = Version.class,
-            names = {"V1", "V2", "V3", "V4", "V5"})
-    @interface EachOldVersion {}
-
-    /** Runs a test for each version that ignores the requests of operators. */
-    @Retention(RetentionPolicy.RUNTIME)
-    @ParameterizedTest(name = "{0}")
-    @EnumSource(
-            value = Version.class,
-            names = {"V1", "V2", "V3"})
-    @interface EachSnapshot {}
 
     @BeforeAll
     static void startServer(@TempDir Path classes, @TempDir Path data) throws Exception {
@@ -173,10 +140,10 @@ class RollingDeploymentTest {
         await().untilAsserted(() -> assertThat(latest).hasValue(expected));
     }
 
-    @EachOldVersion
-    void onlyTheNewApplication_usesTheCurrentClasses(Version old) throws Exception {
+    @Test
+    void onlyTheNewApplication_usesTheCurrentClasses() throws Exception {
         assertThat(start(Version.NEW).libraryLoader()).isSameAs(ElectionSession.class.getClassLoader());
-        assertThat(start(old).libraryLoader()).isNotSameAs(ElectionSession.class.getClassLoader());
+        assertThat(start(Version.PREVIOUS).libraryLoader()).isNotSameAs(ElectionSession.class.getClassLoader());
     }
 
     @BothDirections
@@ -213,61 +180,6 @@ class RollingDeploymentTest {
         leader.close();
         assertThat(high.awaitLeadership(TIMEOUT)).isPresent();
         assertThat(low.awaitLeadership(SHORT)).isEmpty();
-    }
-
-    @EachSnapshot
-    void election_isHandedOverToAnOldCandidate_whichIgnoresRequestsAndTheRecord(Version old) throws Exception {
-        Application earlier = start(old);
-        AtomicReference<String> followed = new AtomicReference<>();
-        earlier.followElection(path, followed::set);
-        Candidate leader = start(Version.NEW).joinElection(path, "new", 0);
-        long token = leader.awaitLeadership(TIMEOUT).orElseThrow();
-        Candidate skipped = earlier.joinElection(path, "skipped", 0);
-        awaitChildren(path, 2);
-        Candidate chosen = earlier.joinElection(path, "chosen", 0);
-        awaitChildren(path, 3);
-        List<String> names = candidates();
-        assertThat(ProcessIdentity.inName(names.get(0)).map(ProcessIdentity::pid))
-                .contains(ProcessHandle.current().pid());
-        assertThat(ProcessIdentity.inName(names.get(2))).isEmpty();
-        await().until(this::recordedLeader, names.get(0)::equals);
-        awaitValue(followed, "new");
-
-        long successor = SequenceNumber.of(names.get(2));
-        control(new HandoverRequest(SequenceNumber.of(names.get(0)), OptionalLong.of(successor), Duration.ZERO).name());
-        long oldToken = chosen.awaitLeadership(TIMEOUT).orElseThrow();
-        assertThat(oldToken).isGreaterThan(token);
-        String ignored = control(new HandoverRequest(successor, OptionalLong.empty(), Duration.ZERO).name());
-        awaitValue(followed, "chosen");
-        await("the others rejoin").until(() -> candidates().size() == 3);
-        assertThat(leader.awaitLeadership(SHORT)).isEmpty();
-        assertThat(skipped.awaitLeadership(SHORT)).isEmpty();
-        assertThat(chosen.awaitLeadership(TIMEOUT)).contains(oldToken);
-        assertThat(candidates()).as("the record is recognizably outdated").doesNotContain(recordedLeader());
-
-        chosen.resign();
-        skipped.close();
-        assertThat(leader.awaitLeadership(TIMEOUT).orElseThrow()).isGreaterThan(oldToken);
-        await().until(this::recordedLeader, candidates().get(0)::equals);
-        awaitValue(followed, "new");
-        leader.close();
-        assertThat(chosen.awaitLeadership(TIMEOUT)).isPresent();
-        assertThat(observer.exists(ignored, false)).isNotNull();
-    }
-
-    private List<String> candidates() throws Exception {
-        return Contenders.of(observer.getChildren(path, false)).names();
-    }
-
-    private String recordedLeader() throws Exception {
-        return LeaderRecord.parse(observer.getData(path, false, null))
-                .map(LeaderRecord::candidate)
-                .orElse("");
-    }
-
-    /** Creates an operator's znode, and returns its path. */
-    private String control(String name) throws Exception {
-        return observer.create(path + "/" + name, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
     }
 
     @BothDirections
@@ -436,11 +348,10 @@ class RollingDeploymentTest {
         assertThat(first.take(path, SHORT)).isEmpty();
     }
 
-    @EachOldVersion
-    @Timeout(300) // A version 1 consumer lists and sorts the whole queue for each item.
-    void queue_deliversALargeBacklogOfANewProducerToAnOldConsumer(Version old) throws Exception {
+    @Test
+    void queue_deliversALargeBacklogOfANewProducerToAnOldConsumer() throws Exception {
         Application producer = start(Version.NEW);
-        Application consumer = start(old);
+        Application consumer = start(Version.PREVIOUS);
         List<String> ids = IntStream.range(0, 1500).mapToObj(i -> "n" + i).toList();
         for (String id : ids) {
             producer.enqueue(path, id, id);
@@ -455,10 +366,10 @@ class RollingDeploymentTest {
         assertThat(producer.take(path, SHORT)).isEmpty();
     }
 
-    @EachOldVersion
-    void queue_deliversToAnOldConsumer_whatANewOneLeavesOrReturnsFromItsOverflow(Version old) throws Exception {
+    @Test
+    void queue_deliversToAnOldConsumer_whatANewOneLeavesOrReturnsFromItsOverflow() throws Exception {
         Application holder = start(Version.NEW);
-        Application consumer = start(old);
+        Application consumer = start(Version.PREVIOUS);
         List<Claim> held = new ArrayList<>();
         for (int i = 0; i < 12; i++) {
             holder.enqueue(path, LONG_ID + i, "content " + i);
@@ -480,23 +391,10 @@ class RollingDeploymentTest {
     }
 
     @Test
-    void queue_deliversToANewConsumer_whenAnOldOneHasClaimedAsMuchAsItCan() throws Exception {
-        Application holder = start(Version.V2);
-        for (int i = 0; i < 11; i++) {
-            holder.enqueue(path, LONG_ID + i, "");
-            assertThat(holder.take(path, TIMEOUT)).isPresent();
-        }
-        holder.enqueue(path, LONG_ID, "fine");
-        assertThat(holder.take(path, SHORT)).isEmpty();
-        assertThat(start(Version.NEW).take(path, TIMEOUT).orElseThrow().content())
-                .isEqualTo("fine");
-    }
-
-    @EachOldVersion
-    void job_continuesAfterARollbackAndASecondUpgrade(Version old) throws Exception {
+    void job_continuesAfterARollbackAndASecondUpgrade() throws Exception {
         List<Instant> executed = new CopyOnWriteArrayList<>();
         List<Run> history = List.of();
-        for (Version version : List.of(Version.NEW, old, Version.NEW)) {
+        for (Version version : List.of(Version.NEW, Version.PREVIOUS, Version.NEW)) {
             int before = executed.size();
             Job job = start(version).schedule(path, PERIOD, executed::add);
             await().until(() -> executed.size() >= before + 2);
@@ -509,42 +407,9 @@ class RollingDeploymentTest {
                 .isEqualTo(first.plus(PERIOD.multipliedBy(history.size() - 1)));
     }
 
-    /** An earlier library does not know the pause, so it runs the job again. */
-    @EachSnapshot
-    void job_continuesOnItsScheduleUnderAnOldLeader_afterAPauseAndAManualRun(Version old) throws Exception {
-        observer.create(path, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-        control(JobControl.PAUSED);
-        control(JobControl.RUN_NOW);
-        List<Instant> byNew = new CopyOnWriteArrayList<>();
-        Job paused = start(Version.NEW).schedule(path, PERIOD, byNew::add);
-        await().until(() -> !byNew.isEmpty());
-        Instant manual = byNew.get(0);
-        Instant skipped = manual.plus(PERIOD.multipliedBy(3));
-        await().until(() -> JobInternals.nextTimeOf(new String(observer.getData(path + "/next", false, null), UTF_8))
-                .isAfter(skipped));
-        paused.close();
-        assertThat(byNew).containsExactly(manual);
-
-        String ignored = control(JobControl.RUN_NOW);
-        List<Instant> byOld = new CopyOnWriteArrayList<>();
-        Job job = start(old).schedule(path, PERIOD, due -> {
-            byOld.add(due);
-            if (byOld.size() == 2) {
-                new CountDownLatch(1).await(); // keeps the manual run in the history
-            }
-        });
-        await().until(() -> byOld.size() == 2);
-        // Only version 3 reads the position that the paused leader has stored. The others catch up from the last run.
-        Instant from = old == Version.V3 ? skipped : manual;
-        assertThat(byOld).isSorted().doesNotHaveDuplicates().allMatch(due -> due.isAfter(from));
-        assertThat(byOld).allMatch(due -> Duration.between(Instant.EPOCH, due).toNanos() % PERIOD.toNanos() == 0);
-        assertThat(job.runs()).contains(new Run(manual, "DONE")).isEqualTo(paused.runs());
-        assertThat(observer.exists(ignored, false)).isNotNull();
-    }
-
-    @EachOldVersion
-    void job_whoseScheduleChangesWithTheUpgrade_runsNoPastTime(Version old) throws Exception {
-        Job before = start(old).schedule(path, PERIOD, due -> {});
+    @Test
+    void job_whoseScheduleChangesWithTheUpgrade_runsNoPastTime() throws Exception {
+        Job before = start(Version.PREVIOUS).schedule(path, PERIOD, due -> {});
         await().until(() -> !before.runs().isEmpty());
         before.close();
         List<Run> history = before.runs();
@@ -582,7 +447,7 @@ class RollingDeploymentTest {
         for (int i = 0; i < history.size(); i++) {
             Run run = history.get(i);
             assertThat(run.due()).isEqualTo(history.get(0).due().plus(PERIOD.multipliedBy(i)));
-            // The old version interrupts a run when it is closed, possibly before the work has started.
+            // A run can be recorded just before its instance leaves, and then does not start.
             assertThat(executed.contains(run.due()) || !run.outcome().equals("DONE"))
                     .as("%s", run)
                     .isTrue();

@@ -2,6 +2,7 @@ package io.matriarch.candidate.rolling;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -91,6 +92,8 @@ public interface Application extends Resource {
     int remove(String path, String id) throws InterruptedException;
 
     Job schedule(String path, Duration period, Task<Instant> work);
+
+    Job schedule(String path, String cron, ZoneId zone, Task<Instant> work);
 
     Resource share(String path, List<String> parts, Task<String> work);
 

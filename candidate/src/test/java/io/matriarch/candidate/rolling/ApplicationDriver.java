@@ -15,6 +15,7 @@ import io.matriarch.candidate.ServiceInstance;
 import io.matriarch.candidate.WorkQueue;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +27,6 @@ import java.util.function.Consumer;
  * An application written for the old library. {@link LibraryVersions} compiles this file against the old API and runs the same class files
  * on both versions, so it must not use anything that was added later.
  */
-@SuppressWarnings("deprecation") // Old applications call methods that have been deprecated since.
 public final class ApplicationDriver implements Application {
     private final ElectionSession session;
     private final Map<String, WorkQueue> queues = new ConcurrentHashMap<>();
@@ -85,8 +85,8 @@ public final class ApplicationDriver implements Application {
     public Optional<Ownership> tryLock(String path, LockKind kind, Duration timeout) throws InterruptedException {
         DistributedLock lock = switch (kind) {
             case EXCLUSIVE -> session.lock(path);
-            case READ -> session.readWriteLock(path).reading();
-            case WRITE -> session.readWriteLock(path).writing();
+            case READ -> session.readWriteLock(path).readLock();
+            case WRITE -> session.readWriteLock(path).writeLock();
         };
         return lock.tryAcquire(timeout).map(ApplicationDriver::ownership);
     }
@@ -203,7 +203,16 @@ public final class ApplicationDriver implements Application {
 
     @Override
     public Job schedule(String path, Duration period, Task<Instant> work) {
-        ScheduledJob job = session.job(path, Schedule.every(period), due -> work.run(due));
+        return schedule(path, Schedule.every(period), work);
+    }
+
+    @Override
+    public Job schedule(String path, String cron, ZoneId zone, Task<Instant> work) {
+        return schedule(path, Schedule.cron(cron, zone), work);
+    }
+
+    private Job schedule(String path, Schedule schedule, Task<Instant> work) {
+        ScheduledJob job = session.job(path, schedule, due -> work.run(due));
         return new Job() {
             @Override
             public List<Run> runs() throws InterruptedException {

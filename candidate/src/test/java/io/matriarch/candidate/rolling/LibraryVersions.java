@@ -20,57 +20,42 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
 /**
- * Loads earlier versions of the library alongside the current one. Their sources are checked in, because a build cannot rely on git:
+ * Loads the previous release of the library alongside the current one. Its sources are checked in, because a build cannot rely on git:
  *
  * <pre>
  * git archive --format=zip -9 -o candidate/src/test/resources/rolling/candidate-COMMIT.zip COMMIT:candidate/src/main
  * </pre>
  *
- * <p>V4 also needs {@code keys/src/main}, which is archived in the same way. From V5 on, the build copies those sources into the library.
- * Add the content of its {@code target/generated-sources/keys} to the archive, below {@code java/}.
+ * <p>Before you replace the archive, make sure that {@link ZnodeRecorder} has recorded its release. The archive of 0.3.0 also contains that
+ * release's copy of {@code keys}.
  */
 public final class LibraryVersions implements AutoCloseable {
     private static final Path DRIVER_SOURCE =
             Path.of("src/test/java/io/matriarch/candidate/rolling/ApplicationDriver.java");
 
-    /** A version of the library. V4 is release 0.2.0, and V5 is 0.3.0. */
+    private static final Path PREVIOUS_SOURCES = Path.of("src/test/resources/rolling/candidate-4041c716.zip");
+
+    /** A version of the library. The previous release is 0.3.0. */
     public enum Version {
-        V1,
-        V2,
-        V3,
-        V4,
-        V5,
+        PREVIOUS,
         NEW
     }
 
     private final Map<Version, URLClassLoader> loaders = new EnumMap<>(Version.class);
 
-    /** Compiles the earlier libraries into {@code directory}, and the driver against the oldest. */
+    /** Compiles the previous library into {@code directory}, and the driver against it. */
     public LibraryVersions(Path directory) throws IOException {
+        Path library = directory.resolve("library");
         Path driver = directory.resolve("driver");
         String classPath = System.getProperty("java.class.path");
-        loaders.put(Version.V1, load("2143cacb", directory.resolve("v1"), driver, classPath));
-        loaders.put(Version.V2, load("5d536485", directory.resolve("v2"), driver, classPath));
-        loaders.put(Version.V3, load("270a3c15", directory.resolve("v3"), driver, classPath));
-        Path v4 = directory.resolve("v4");
-        compileArchive(archive("keys-065a23c2"), classPath, v4);
-        loaders.put(Version.V4, load("065a23c2", v4, driver, v4 + File.pathSeparator + classPath));
-        loaders.put(Version.V5, load("4041c716", directory.resolve("v5"), driver, classPath));
-        compile(List.of(DRIVER_SOURCE), directory.resolve("v1") + File.pathSeparator + classPath, driver);
+        compileArchive(PREVIOUS_SOURCES, classPath, library);
+        compile(List.of(DRIVER_SOURCE), library + File.pathSeparator + classPath, driver);
+        URL resources =
+                URI.create("jar:" + PREVIOUS_SOURCES.toUri() + "!/resources/").toURL();
+        loaders.put(
+                Version.PREVIOUS,
+                new ChildFirstLoader(driver.toUri().toURL(), library.toUri().toURL(), resources));
         loaders.put(Version.NEW, new ChildFirstLoader(driver.toUri().toURL()));
-    }
-
-    private static URLClassLoader load(String commit, Path library, Path driver, String classPath) throws IOException {
-        Path sources = archive("candidate-" + commit);
-        compileArchive(sources, classPath, library);
-        return new ChildFirstLoader(
-                Files.createDirectories(driver).toUri().toURL(),
-                library.toUri().toURL(),
-                URI.create("jar:" + sources.toUri() + "!/resources/").toURL());
-    }
-
-    private static Path archive(String name) {
-        return Path.of("src/test/resources/rolling/" + name + ".zip");
     }
 
     private static void compileArchive(Path sources, String classPath, Path output) throws IOException {

@@ -203,9 +203,9 @@ public final class BarrierParty implements AutoCloseable {
         }
     }
 
-    /** Identifies a party in one round, also after it has rejoined with a new znode. Earlier versions of the library write no content. */
+    /** Identifies a party in one round, also after it has rejoined with a new znode. */
     private static String partyOf(Member member) {
-        return member.content().length == 0 ? member.path() : new String(member.content(), StandardCharsets.US_ASCII);
+        return new String(member.content(), StandardCharsets.US_ASCII);
     }
 
     private void mark(Entering party, Runnable then) {

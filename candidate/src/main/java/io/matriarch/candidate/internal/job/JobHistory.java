@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * The stored runs of a scheduled job.
  *
  * <pre>
- * runs               one line per run, ordered by due time (layout version 1); only the leader writes it
+ * runs               one line per run, ordered by due time; only the leader writes it
  * runs/report-UUID   the outcome of a run whose instance could not write it as the leader; the next leader merges it
  * since              when the job first had a leader; missed times count from there until a run is recorded. A leader
  *                    that waits for a reservation writes it again, unchanged

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 /** The state changes and the stored form of a {@link JobRun}. */
 public final class JobRuns {
     private static final int FIELDS = 5;
-    /** Follows the instance's name, because version 1 of the layout rejects an unknown outcome. */
+    /** Follows the instance's name, because 0.3.0 rejects an unknown outcome. */
     private static final String NOT_STARTED = " (not started)";
 
     private JobRuns() {}

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 final class SkippedRanges {
     private final NavigableMap<Instant, Instant> endByStart = new TreeMap<>();
 
-    /** Reads the fields after those of a {@link JobPosition}. Older libraries ignore them. */
+    /** Reads the fields after those of a {@link JobPosition}. */
     static SkippedRanges parse(String text) {
         SkippedRanges ranges = new SkippedRanges();
         String[] fields = text.split(" ", -1);

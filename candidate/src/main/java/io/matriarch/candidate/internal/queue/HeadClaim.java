@@ -23,7 +23,7 @@ import org.apache.zookeeper.ZooKeeper;
  * A claim on an item in the head of the queue: an ephemeral znode, the mark, with a random token as its content. Thread-safe.
  *
  * <p>If an operator deletes the mark, another consumer creates one with the same path. A deletion can depend only on the version, so
- * successive claims give their marks different versions. The marks of earlier layouts have version 0.
+ * successive claims give their marks different versions.
  */
 final class HeadClaim implements QueueClaim {
     private static final int MARK_VERSIONS = 8;

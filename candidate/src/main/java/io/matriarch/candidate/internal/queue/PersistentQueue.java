@@ -125,7 +125,7 @@ public final class PersistentQueue {
         try {
             return receipts.apply(item, Code.NONODE);
         } catch (KeeperException.NoAuthException e) {
-            // Layout version 1 required only the permission to create items.
+            // A producer needs only the permission to create items.
             boolean isCreated = calls.multi(List.of(item)).isOk(Code.NONODE);
             session.warn("This client may not create znodes under " + layout.receipts()
                     + ", so a lost reply can add an item twice. Grant it the permissions CREATE and DELETE there.");

@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
@@ -24,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Keeps every list of children in a {@link PersistentQueue} short, so that an item costs the same at any queue length. Consumers take items only
  * from the head of the queue. When the head is full, producers append to numbered buckets. Items move from the oldest bucket to the head in
- * order, in transactions that any instance may run. Thread-safe.
+ * order, in transactions that any consumer may run. Thread-safe.
  */
 final class QueueBacklog {
     /** The capacity of the head and of each bucket. */
@@ -43,8 +42,6 @@ final class QueueBacklog {
     /** The size of a delete and a create in a multi, without paths and content, with a short ACL. */
     private static final int OP_BYTES = 256;
 
-    private static final long DRAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
-
     private final Session session;
     private final QueueLayout layout;
     private final SharedState shared;
@@ -55,8 +52,6 @@ final class QueueBacklog {
 
     /** The state that all queues of a session share, by the path of the queue. */
     private static final class SharedState {
-        /** The queues whose backlog this session is moving forward. */
-        final Set<String> draining = ConcurrentHashMap.newKeySet();
         /** The problems of the queues whose head has no room. */
         final Map<String, Problems.Slot> full = new ConcurrentHashMap<>();
     }
@@ -108,7 +103,6 @@ final class QueueBacklog {
             }
             Stat last = calls.exists(bucket(known.bucket));
             if (last != null && last.getNumChildren() < capacity) {
-                drainInBackground();
                 return bucket(known.bucket);
             }
             calls.make(bucket(last == null ? known.bucket : known.bucket + 1), new byte[0]);
@@ -189,8 +183,8 @@ final class QueueBacklog {
                     .failed(
                             Code.SYSTEMERROR,
                             "The queue at " + layout.path() + " delivers no further items, because " + layout.items()
-                                    + " is full of items that are claimed or wait for a retry. Upgrade the library of all consumers,"
-                                    + " and allow them to create " + layout.overflow());
+                                    + " is full of items that are claimed or wait for a retry. Allow the consumers to create "
+                                    + layout.overflow());
         }
         return MAX_HEAD_BYTES - headBytes;
     }
@@ -333,35 +327,5 @@ final class QueueBacklog {
                 .map(ACL::getId)
                 .anyMatch(id -> id.getScheme().equals("digest") && id.getId().endsWith(":x"));
         return isMasked ? session.acl() : copy.acl();
-    }
-
-    /** Consumers with a version 1 library never refill the head, so a producer does that until the backlog is gone. */
-    private void drainInBackground() {
-        if (shared.draining.add(layout.path())) {
-            drainLater();
-        }
-    }
-
-    private void drainLater() {
-        session.later(DRAIN_NANOS, () -> session.userThreads().execute(this::drain));
-    }
-
-    private void drain() {
-        BlockingRequests calls = new BlockingRequests(session);
-        try {
-            while (calls.exists(layout.backlog()) != null) {
-                Stat stat = calls.exists(layout.items());
-                int count = stat == null ? 0 : stat.getNumChildren();
-                if (count >= CAPACITY / 2 || !refillIfLow(calls, calls.children(layout.items()), count, null)) {
-                    drainLater();
-                    return;
-                }
-            }
-        } catch (KeeperException | IllegalStateException e) {
-            // The session is closed, or this producer may not move items. Consumers do it too.
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        shared.draining.remove(layout.path());
     }
 }

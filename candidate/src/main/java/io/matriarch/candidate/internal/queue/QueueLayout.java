@@ -9,16 +9,14 @@ import org.apache.zookeeper.data.Stat;
  * The znodes of a {@link PersistentQueue}.
  *
  * <pre>
- * items/item-UUID-ID-NUMBER                    the head of the queue, ordered by the sequence number (layout version 1)
+ * items/item-UUID-ID-NUMBER                    the head of the queue, ordered by the sequence number
  * items/backlog/BUCKET/item-UUID-ID-NUMBER     the rest; see {@link QueueBacklog}
- * taken/item-UUID-ID-NUMBER                    ephemeral: a consumer's claim (layout version 1)
+ * taken/item-UUID-ID-NUMBER                    ephemeral: a consumer's claim
  * waiting/MILLIS-UUID                          ephemeral: an idle consumer; see {@link IdleConsumer}
  * receipts/receipt-UUID                        see {@code Receipts}
  * overflow/BUCKET/item-UUID-ID-NUMBER          a claimed item; see {@link OverflowClaim}
  * overflow/BUCKET.owner                        ephemeral: the claim on all items of that bucket
  * </pre>
- *
- * A library that knows only an earlier version ignores the other znodes.
  */
 record QueueLayout(String path) {
     static final String BACKLOG = "backlog";

@@ -59,7 +59,7 @@ public record ProcessIdentity(long pid, String host, String service) {
         }
     }
 
-    /** Returns the process that a znode's name identifies. Empty for other libraries, earlier releases, locks and Mesos names. */
+    /** Returns the process that a znode's name identifies. Empty for other libraries, locks and Mesos names. */
     public static Optional<ProcessIdentity> inName(String name) {
         Matcher found = IN_NAME.matcher(name);
         return found.find()
