@@ -18,6 +18,7 @@
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-wire</artifactId></dependency>
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-core</artifactId></dependency>
     <dependency><groupId>commons-io</groupId><artifactId>commons-io</artifactId></dependency>
+    <dependency><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>${snappy.version}</version></dependency>
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-junit</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

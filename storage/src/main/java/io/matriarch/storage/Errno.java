@@ -4,9 +4,7 @@ import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 
 /** The error numbers that can mean "not supported". Java exposes only the C library's text for them, which depends on the locale. */
@@ -32,13 +30,6 @@ enum Errno {
         this.texts = List.of(texts);
     }
 
-    /** Loaded after the first error that has none of the English texts. */
-    private static final class Translations {
-        static final Map<String, String> TO_ENGLISH = LibcTranslations.read(
-                List.of(Path.of("/usr/share/locale"), Path.of("/usr/share/locale-langpack")),
-                text -> ofEnglish(text) != OTHER);
-    }
-
     static Errno of(IOException failure) {
         if (failure instanceof AccessDeniedException) {
             return EACCES;
@@ -51,11 +42,6 @@ enum Errno {
         }
         // Some JDKs append the name of the call.
         String text = reason.replaceFirst(" \\(\\w+ failed\\)$", "");
-        Errno english = ofEnglish(text);
-        return english != OTHER ? english : ofEnglish(Translations.TO_ENGLISH.getOrDefault(text, text));
-    }
-
-    private static Errno ofEnglish(String text) {
         return Stream.of(values())
                 .filter(errno -> errno.texts.contains(text))
                 .findFirst()

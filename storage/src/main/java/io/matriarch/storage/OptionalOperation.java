@@ -7,7 +7,7 @@ import java.io.IOException;
  *
  * <p>Two cases cause no warning. Without hard links, the files in {@code former.*} are copied. If a volume reports a size of 0, free space
  * is not checked. Real errors, such as {@code EIO}, {@code ENOSPC}, {@code EROFS} and {@code ESTALE}, are always fatal. Matriarch
- * recognizes an error by its text, in English or in an installed translation of glibc.
+ * recognizes an error by its English text.
  */
 public enum OptionalOperation {
     DIRECTORY_FSYNC("fsync of a directory", "a power failure can undo the recent creation or renaming of a file"),

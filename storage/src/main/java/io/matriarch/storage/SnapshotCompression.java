@@ -34,7 +34,7 @@ public enum SnapshotCompression {
         return switch (this) {
             case NONE -> out;
             case GZIP -> new GZIPOutputStream(out, BUFFER_BYTES);
-            case SNAPPY -> new SnappyOutput(out);
+            case SNAPPY -> SnappyStreams.into(out);
         };
     }
 }

@@ -8,14 +8,12 @@ import io.matriarch.wire.Zxid;
 import io.matriarch.wire.disk.SnapshotDecoder;
 import io.matriarch.wire.disk.SnapshotFormat;
 import io.matriarch.wire.disk.SnapshotPiece;
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 import java.util.zip.Adler32;
 import java.util.zip.GZIPInputStream;
-import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -123,12 +121,17 @@ final class SnapshotReader {
 
     /** Like {@link #read}, but the caller can query {@link #goodBytes} afterward. */
     Trailers readFile(FileSystem files, NumberedFile file) throws IOException {
-        try (FileSystem.ReadableFile opened = files.openForReading(file.path());
-                InputStream in = uncompressed(new FileInput(opened), file)) {
-            return read(in, file.zxid());
-        } catch (ZipException | EOFException broken) {
-            throw new MalformedException(
-                    "invalid " + (file.isSnappy() ? "snappy" : "gzip") + " data: " + broken.getMessage());
+        try (FileSystem.ReadableFile opened = files.openForReading(file.path())) {
+            FileInput stored = new FileInput(opened);
+            try (InputStream in = uncompressed(stored, file)) {
+                return read(in, file.zxid());
+            } catch (IOException e) {
+                if (stored.hasFailed) {
+                    throw e;
+                }
+                throw new MalformedException(
+                        "invalid " + (file.isSnappy() ? "snappy" : "gzip") + " data: " + e.getMessage());
+            }
         } catch (TooLargeException large) {
             throw new MalformedException(large.getMessage() + LogReader.FIXED_LIMIT_ADVICE);
         }
@@ -141,7 +144,7 @@ final class SnapshotReader {
 
     private static InputStream uncompressed(InputStream plain, NumberedFile file) throws IOException {
         if (file.isSnappy()) {
-            return new SnappyInput(plain);
+            return SnappyStreams.from(plain);
         }
         return file.isGzip() ? new GZIPInputStream(plain, CHUNK_BYTES) : plain;
     }
@@ -259,6 +262,9 @@ final class SnapshotReader {
         private final FileSystem.ReadableFile file;
         private long position;
 
+        /** Distinguishes an error of the disk from invalid data, for which a decompressor also throws IOException. */
+        private boolean hasFailed;
+
         FileInput(FileSystem.ReadableFile file) {
             this.file = file;
         }
@@ -274,9 +280,14 @@ final class SnapshotReader {
             if (length == 0) {
                 return 0;
             }
-            int count = file.read(position, ByteBuffer.wrap(target, offset, length));
-            position += count;
-            return count <= 0 ? -1 : count;
+            try {
+                int count = file.read(position, ByteBuffer.wrap(target, offset, length));
+                position += count;
+                return count <= 0 ? -1 : count;
+            } catch (IOException e) {
+                hasFailed = true;
+                throw e;
+            }
         }
     }
 }

@@ -7,9 +7,6 @@ import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.disk.NodeRecord;
 import io.matriarch.wire.disk.SnapshotPiece;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -127,28 +124,5 @@ class SnapshotCompressionTest {
         }
         assertThat(sizes[SnapshotCompression.SNAPPY.ordinal()]).isLessThan(sizes[0] * 6 / 10);
         assertThat(sizes[SnapshotCompression.GZIP.ordinal()]).isLessThan(sizes[SnapshotCompression.SNAPPY.ordinal()]);
-    }
-
-    @Test
-    void snappyGivesBackAnyBytesInWhateverPiecesTheyCame() throws IOException {
-        Random random = new Random(17);
-        for (int round = 0; round < 400; round++) {
-            byte[] input = new byte[round < 100 ? round : random.nextInt(100_000)];
-            int alphabet = 1 + random.nextInt(round % 4 == 0 ? 256 : 4);
-            for (int i = 0; i < input.length; i++) {
-                input[i] = (byte) (random.nextInt(50) == 0 ? random.nextInt() : random.nextInt(alphabet));
-            }
-            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-            try (SnappyOutput out = new SnappyOutput(bytes)) {
-                for (int at = 0; at < input.length; ) {
-                    int count = Math.min(input.length - at, 1 + random.nextInt(40_000));
-                    out.write(input, at, count);
-                    at += count;
-                }
-            }
-            try (SnappyInput in = new SnappyInput(new ByteArrayInputStream(bytes.toByteArray()))) {
-                assertThat(in.readAllBytes()).as("round %d", round).isEqualTo(input);
-            }
-        }
     }
 }

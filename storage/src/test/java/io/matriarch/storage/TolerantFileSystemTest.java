@@ -7,15 +7,11 @@ import io.matriarch.core.port.Effect;
 import io.matriarch.wire.Zxid;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -117,23 +113,6 @@ class TolerantFileSystemTest {
         assertThat(data.resolve("acceptedEpoch")).hasContent("7");
         assertThat(data.resolve("currentEpoch")).hasContent("2");
         assertThat(data).isDirectoryNotContaining("glob:**/replaced.*");
-    }
-
-    @Test
-    void translations_areReadInTheCharsetOfTheirCatalog() throws IOException {
-        List<String> texts = List.of("", "Invalid argument", "charset=ISO-8859-1\n", "ungültig");
-        ByteBuffer catalog = ByteBuffer.allocate(256).order(ByteOrder.LITTLE_ENDIAN);
-        catalog.putInt(0x950412de).putInt(0).putInt(2).putInt(20).putInt(36);
-        int at = 64;
-        for (String text : texts) {
-            catalog.putInt(text.length()).putInt(at).put(at, text.getBytes(StandardCharsets.ISO_8859_1));
-            at += 32;
-        }
-        Files.write(Files.createDirectories(home.resolve("de/LC_MESSAGES")).resolve("libc.mo"), catalog.array());
-        Files.writeString(
-                Files.createDirectories(home.resolve("fr/LC_MESSAGES")).resolve("libc.mo"), "damaged");
-        assertThat(LibcTranslations.read(List.of(home.resolve("missing"), home), text -> true))
-                .isEqualTo(Map.of("ungültig", "Invalid argument"));
     }
 
     @ParameterizedTest
