@@ -20,7 +20,7 @@ git clone --quiet --depth 1 "file://$root" "$work/clone"
 installed=$work/repository/io/matriarch
 version=$(ls "$installed/matriarch")
 version=${version%%$'\n'*}
-for name in wire core storage candidate server testkit; do
+for name in wire keys core storage candidate server testkit; do
     file=$installed/matriarch-$name/$version/matriarch-$name-$version
     for part in .jar -sources.jar -javadoc.jar; do [ -s "$file$part" ] || { echo "FAILED  no $(basename "$file$part")"; exit 1; }; done
     ! grep -q '<parent>' "$file.pom" || { echo "FAILED  $(basename "$file.pom") has a parent"; exit 1; }

@@ -20,6 +20,7 @@
       <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-testkit</artifactId><version>${project.version}</version></dependency>
       <!-- Their transitive dependencies. -->
       <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-core</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-keys</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-storage</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-wire</artifactId><version>${project.version}</version></dependency>
     </dependencies>

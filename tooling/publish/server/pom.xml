@@ -9,11 +9,12 @@
   </parent>
   <artifactId>matriarch-server</artifactId>
   <name>Matriarch :: server, as published</name>
-  <description>An embeddable Matriarch server, with a relocated Netty</description>
+  <description>An embeddable Matriarch server, with Netty and Jackson relocated</description>
 
   <!--
-    ZooKeeper's client and Spring Boot 3 use Netty 4.1, but the server needs 4.2. The published server therefore contains a relocated
-    Netty. The other modules of this build use the unshaded classes.
+    ZooKeeper's client and Spring Boot 3 use Netty 4.1, but the server needs 4.2. Spring Boot also sets the version of Jackson's
+    annotations, and Jackson fails with older ones. The published server therefore contains relocated copies of both. The other modules
+    of this build use the unshaded classes.
   -->
   <dependencies>
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-server-classes</artifactId></dependency>
@@ -49,8 +50,28 @@
         <configuration>
           <promoteTransitiveDependencies>true</promoteTransitiveDependencies>
           <artifactSet>
-            <includes><include>io.matriarch:matriarch-server-classes</include><include>io.netty:*</include></includes>
+            <includes>
+              <include>io.matriarch:matriarch-server-classes</include>
+              <include>io.netty:*</include>
+              <include>tools.jackson.core:*</include>
+              <include>com.fasterxml.jackson.core:jackson-annotations</include>
+            </includes>
           </artifactSet>
+          <relocations combine.children="append">
+            <relocation><pattern>tools.jackson</pattern><shadedPattern>io.matriarch.shaded.tools.jackson</shadedPattern></relocation>
+            <relocation>
+              <pattern>com.fasterxml.jackson</pattern><shadedPattern>io.matriarch.shaded.com.fasterxml.jackson</shadedPattern>
+            </relocation>
+          </relocations>
+          <filters combine.children="append">
+            <filter>
+              <!-- The shaded jar is not a multi-release jar, and has its own license and notice. -->
+              <artifact>*.jackson.core:*</artifact>
+              <excludes>
+                <exclude>META-INF/versions/**</exclude><exclude>META-INF/LICENSE</exclude><exclude>META-INF/NOTICE</exclude>
+              </excludes>
+            </filter>
+          </filters>
           <transformers>
             <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
           </transformers>

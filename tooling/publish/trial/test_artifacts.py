@@ -10,7 +10,7 @@ from zipfile import ZipFile
 from fixture import MAINTAINER, PASSWORD, ROOT, SERVER, TARBALL, URL, VERSION, copy_of, hashes, new_directory, release, run, signed
 from repository import Repository
 
-LIBRARIES = ("candidate", "core", "server", "spring-boot-starter", "storage", "testkit", "wire")
+LIBRARIES = ("candidate", "core", "keys", "server", "spring-boot-starter", "storage", "testkit", "wire")
 CACHE = Path.home() / ".m2/repository"
 
 

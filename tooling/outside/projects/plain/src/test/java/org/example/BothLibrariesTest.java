@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.matriarch.candidate.Candidacy;
 import io.matriarch.testkit.TestEnsemble;
 import io.matriarch.testkit.junit.Matriarch;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -38,6 +40,16 @@ class BothLibrariesTest {
                 .clientConfig(settings)
                 .start()) {
             assertTrue(candidacy.awaitLeadership(Duration.ofSeconds(30)).isPresent());
+        }
+    }
+
+    @Test
+    void serverWritesJsonWithItsOwnJackson(TestEnsemble ensemble) throws Exception {
+        try (Socket socket = new Socket("127.0.0.1", ensemble.leader().clientPort())) {
+            socket.setSoTimeout(30_000);
+            socket.getOutputStream().write("peer".getBytes(StandardCharsets.US_ASCII));
+            String response = new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
+            assertTrue(response.contains("\"state\":\"LEADING\""), response);
         }
     }
 
