@@ -430,17 +430,6 @@ public final class MatriarchServer implements AutoCloseable {
     }
 
     /**
-     * The former name of {@link #addTraceListener}.
-     *
-     * @deprecated use {@link #addTraceListener}
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // its annotation is not a dependency
-    public void traces(TraceListener listener) {
-        addTraceListener(listener);
-    }
-
-    /**
      * Adds a listener that is called once, with the reason, after the server has stopped completely. If it has already stopped, the
      * listener is called immediately.
      */

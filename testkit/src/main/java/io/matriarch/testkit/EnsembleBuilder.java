@@ -93,17 +93,6 @@ public final class EnsembleBuilder {
     }
 
     /**
-     * The former name of {@link #directConnections()}.
-     *
-     * @deprecated use {@link #directConnections()}
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // its annotation is not a dependency
-    public EnsembleBuilder straightConnections() {
-        return directConnections();
-    }
-
-    /**
      * Creates the ensemble without starting it. Start each server with {@link TestServer#start}. A server's ports are reserved until it
      * starts, and on Linux until the ensemble is closed.
      */

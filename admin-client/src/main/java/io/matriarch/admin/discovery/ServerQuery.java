@@ -2,12 +2,13 @@ package io.matriarch.admin.discovery;
 
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.FourLetterWord;
-import io.matriarch.admin.connection.JsonRecord;
 import io.matriarch.admin.connection.Network;
 import io.matriarch.admin.connection.TlsMismatchException;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.server.client.PeerAnswer;
+import io.matriarch.server.json.Json;
+import io.matriarch.server.json.JsonLine;
 import io.matriarch.server.metrics.ChildListMonitor;
 import io.matriarch.server.metrics.OverloadCount;
 import io.matriarch.wire.MalformedException;
@@ -29,7 +30,6 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Queries one server. Tries {@code peer}, which only Matriarch supports, and falls back to {@code srvr}, {@code mntr} and {@code conf}. */
 final class ServerQuery {
@@ -37,7 +37,6 @@ final class ServerQuery {
     private static final Map<String, PeerState> MODES =
             Map.of("leader", PeerState.LEADING, "follower", PeerState.FOLLOWING, "observer", PeerState.OBSERVING);
 
-    private final JsonMapper mapper = JsonMapper.builderWithJackson2Defaults().build();
     private final Network network;
 
     /** The parts of the response to {@code peer} that are not in {@link PeerAnswer}. */
@@ -155,8 +154,9 @@ final class ServerQuery {
             return null;
         }
         long tookMicros = (System.nanoTime() - beganNanos) / 1000;
+        long hereMicros = System.currentTimeMillis() * 1000 - tookMicros / 2;
         try {
-            JsonNode fields = mapper.readTree(answer);
+            JsonNode fields = Json.MAPPER.readTree(answer);
             fields.path("warnings").forEach(warning -> details.warnings.add(warning.asString("")));
             fields.path("overload").forEach(count -> addOverload(count.toString(), details));
             fields.path("lagging").forEach(sid -> details.lagging.add(sid.asLong(0)));
@@ -166,13 +166,10 @@ final class ServerQuery {
             details.protection = secrets.isEmpty()
                     ? null
                     : new ServerReport.Protection(fields.path("isolation").asBoolean(false), secrets);
-            PeerAnswer standing = (PeerAnswer) JsonRecord.of(PeerAnswer.class, fields);
-            long hereMicros = System.currentTimeMillis() * 1000 - tookMicros / 2;
+            PeerAnswer standing = JsonLine.read(fields, PeerAnswer.class);
             for (String name : List.of("znodes", "treeHeapBytes", "treeLimitBytes")) {
                 details.sizes.put(name, fields.path(name).asString(""));
             }
-            // An older release has the sizes only in its metrics. The leader's are sufficient.
-            boolean needsMetrics = !fields.has("znodes") && standing.state() == PeerState.LEADING;
             return toReport(
                     address,
                     standing,
@@ -180,10 +177,8 @@ final class ServerQuery {
                     tookMicros / 2 + 1000,
                     details,
                     keeper(fields),
-                    needsMetrics
-                            ? tree(queryFields(address, "srvr", ": "), queryFields(address, "mntr", "\t"))
-                            : tree(details.sizes));
-        } catch (JacksonException | IllegalArgumentException e) {
+                    tree(details.sizes));
+        } catch (JacksonException e) {
             answer.lines()
                     .filter(line -> line.startsWith(WARNING_PREFIX))
                     .forEach(line -> details.warnings.add(line.substring(WARNING_PREFIX.length())));
@@ -201,10 +196,10 @@ final class ServerQuery {
         }
     }
 
-    private void addOverload(String json, Details details) {
+    private static void addOverload(String json, Details details) {
         try {
-            details.overload.add((OverloadCount) JsonRecord.of(OverloadCount.class, mapper.readTree(json)));
-        } catch (JacksonException | IllegalArgumentException e) {
+            details.overload.add(JsonLine.read(Json.MAPPER.readTree(json), OverloadCount.class));
+        } catch (JacksonException e) {
             // The server runs another release. The rest of its response is still valid.
         }
     }

@@ -2,7 +2,6 @@ package io.matriarch.server.admin;
 
 import io.matriarch.server.config.AdminSettings;
 import io.matriarch.server.http.HttpHandler;
-import io.matriarch.wire.election.HostPort;
 
 /**
  * The web console on the admin port. It is implemented in another module and loaded with {@link java.util.ServiceLoader}, so an embedded
@@ -22,17 +21,5 @@ public interface AdminPage {
      * @param server the server to show
      * @param isTls whether the admin port uses TLS
      */
-    default Open open(String prefix, PageServer server, AdminSettings.Console settings, boolean isTls) {
-        return open(prefix, server.clientAddress(), settings, isTls);
-    }
-
-    /**
-     * Opens a console that needs only the server's client address.
-     *
-     * @deprecated use the overload that takes a {@link PageServer}
-     */
-    @Deprecated
-    default Open open(String prefix, HostPort server, AdminSettings.Console settings, boolean isTls) {
-        throw new UnsupportedOperationException("this page needs more than the address of " + server);
-    }
+    Open open(String prefix, PageServer server, AdminSettings.Console settings, boolean isTls);
 }

@@ -11,6 +11,7 @@ import io.matriarch.server.http.HttpHandler;
 import io.matriarch.server.http.HttpRequest;
 import io.matriarch.server.internal.Internal;
 import io.matriarch.server.internal.inspection.CallerAccess;
+import io.matriarch.server.json.Json;
 import io.matriarch.server.metrics.PrometheusText;
 import io.matriarch.server.metrics.VisibleNames;
 import io.matriarch.server.tls.CallerCertificates;
@@ -173,7 +174,7 @@ public final class AdminPort implements HttpHandler {
 
     /** Runs a command, and records it in the audit log if it changes the server or copies the database. */
     private CompletableFuture<HttpAnswer> audited(HttpRequest request, @Nullable AskedServer running) {
-        CompletableFuture<HttpAnswer> response = command(request, running);
+        CompletableFuture<HttpAnswer> response = withMapper(() -> command(request, running));
         String prefix = settings.commandUrl() + "/";
         String name =
                 request.path().startsWith(prefix) ? primaryName(request.path().substring(prefix.length())) : "";
@@ -286,8 +287,26 @@ public final class AdminPort implements HttpHandler {
                 .collect(Collectors.joining());
     }
 
+    /**
+     * Call only within {@link #withMapper}.
+     *
+     * <p>Compat: the whitespace is exactly ZooKeeper's, because scripts {@code grep} for {@code "error" : null}.
+     */
     static HttpAnswer json(int status, Map<String, Object> page) {
-        return HttpAnswer.of(status, "application/json", JsonPage.of(page));
+        return HttpAnswer.of(
+                status,
+                "application/json",
+                Json.MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(page));
+    }
+
+    /** Runs {@code handler} after another thread has initialized the mapper, so that event loops can encode short responses. */
+    static CompletableFuture<HttpAnswer> withMapper(Supplier<CompletableFuture<HttpAnswer>> handler) {
+        return FirstPage.ENCODED.thenCompose(sample -> handler.get());
+    }
+
+    private static final class FirstPage {
+        static final CompletableFuture<HttpAnswer> ENCODED = CompletableFuture.supplyAsync(
+                () -> json(200, Command.page("", Map.of("values", List.of(0, 0L, true)))), BlockingWork.JSON);
     }
 
     private static CompletableFuture<HttpAnswer> done(HttpAnswer answer) {

@@ -41,12 +41,13 @@ final class RevocationGuard {
             caller.authenticate(login.substring(0, colon), login.substring(colon + 1));
         }
         if (caller.role().isRevoked()) {
-            return CompletableFuture.completedFuture(
-                    AdminPort.json(
-                            403,
-                            Map.of(
-                                    Command.ERROR,
-                                    "Not authorized: the caller's credentials are revoked. Ask an administrator for new ones.")));
+            return AdminPort.withMapper(
+                    () -> CompletableFuture.completedFuture(
+                            AdminPort.json(
+                                    403,
+                                    Map.of(
+                                            Command.ERROR,
+                                            "Not authorized: the caller's credentials are revoked. Ask an administrator for new ones."))));
         }
         return handler.get().thenApply(answer -> watched(answer, caller));
     }

@@ -1,8 +1,10 @@
 package io.matriarch.server.admin;
 
+import io.matriarch.server.http.BlockingWork;
 import io.matriarch.server.http.BodyTooLargeException;
 import io.matriarch.server.http.HttpAnswer;
 import io.matriarch.server.http.HttpRequest;
+import io.matriarch.server.json.Json;
 import io.matriarch.wire.Bytes;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,6 +16,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The command {@code shed_connections}, which closes a share of this server's client connections. Their sessions stay open. The caller
@@ -30,14 +35,8 @@ final class ShedCommand {
     private static final String INVALID =
             "Invalid request body: expected a JSON object with a percentage from 0 to 100, such as {\"percentage\":25}";
 
-    // The server has no JSON parser, and this is its only JSON input: an object whose values are scalars.
-    private static final String STRING = "\"(?:[^\"\\\\]++|\\\\.)*+\"";
-    private static final Pattern FIELD =
-            Pattern.compile("\\s*(" + STRING + ")\\s*:\\s*(" + STRING + "|[\\w.+-]++)\\s*");
-    private static final Pattern OBJECT = Pattern.compile("\\s*\\{" + FIELD + "(?:," + FIELD + ")*+}\\s*");
-
     /** Compat: the number may be quoted, and a fraction is dropped. */
-    private static final Pattern PERCENTAGE = Pattern.compile("\"?(100|\\d{1,2})(?:\\.\\d+)?\"?");
+    private static final Pattern PERCENTAGE = Pattern.compile("(100|\\d{1,2})(?:\\.\\d+)?");
 
     private ShedCommand() {}
 
@@ -64,7 +63,7 @@ final class ShedCommand {
                             .with("Allow", "POST"));
         }
         return request.readBody(MAX_BODY_BYTES)
-                .thenApply(ShedCommand::percentageIn)
+                .thenApplyAsync(ShedCommand::percentageIn, BlockingWork.JSON)
                 .exceptionally(failure -> {
                     if (failure.getCause() instanceof BodyTooLargeException) {
                         return OptionalInt.empty();
@@ -77,16 +76,15 @@ final class ShedCommand {
     }
 
     private static OptionalInt percentageIn(Bytes body) {
-        String json = body.asUtf8();
-        String value = "";
-        if (OBJECT.matcher(json).matches()) {
-            Matcher field = FIELD.matcher(json);
-            while (field.find()) {
-                value = field.group(1).equals("\"percentage\"") ? field.group(2) : value;
-            }
+        try {
+            JsonNode fields = Json.MAPPER
+                    .reader(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                    .readTree(body.asUtf8());
+            Matcher number = PERCENTAGE.matcher(fields.path("percentage").asString(""));
+            return number.matches() ? OptionalInt.of(Integer.parseInt(number.group(1))) : OptionalInt.empty();
+        } catch (JacksonException e) {
+            return OptionalInt.empty();
         }
-        Matcher number = PERCENTAGE.matcher(value);
-        return number.matches() ? OptionalInt.of(Integer.parseInt(number.group(1))) : OptionalInt.empty();
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // the caller waits for the inner future

@@ -34,16 +34,13 @@ import io.matriarch.server.link.PortProtocols;
 import io.matriarch.server.link.RepeatedWarnings;
 import io.matriarch.server.link.Transport;
 import io.matriarch.server.metrics.ClientMetrics;
-import io.matriarch.server.metrics.MeasuredServer;
 import io.matriarch.server.metrics.Metrics;
-import io.matriarch.server.metrics.StatusSnapshot;
 import io.matriarch.server.sasl.ClientProofs;
 import io.matriarch.server.tls.ClientCertificates;
 import io.matriarch.server.tls.ClientTls;
 import io.matriarch.server.tls.TlsContext;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Id;
-import io.matriarch.wire.ServerId;
 import io.matriarch.wire.election.HostPort;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
@@ -80,7 +77,7 @@ public final class ClientPort {
     private final LinkTable links;
     private final Consumer<Outbox> touched;
     private final ServerConfig config;
-    private final Answers answers;
+    private final WordSource answers;
     private final FourLetterWordHandler words;
     private final ConnectedClients connections;
     private final ClientSocket clear;
@@ -115,41 +112,6 @@ public final class ClientPort {
         TOO_LARGE
     }
 
-    /** The server state that four-letter words report. */
-    public interface Answers extends WordSource {
-        @Override
-        @SuppressWarnings("deprecation") // adapts implementations that provide only the deprecated method
-        default StatusSnapshot statusSnapshot() {
-            return figures().toSnapshot(null);
-        }
-
-        /**
-         * Returns the current statistics.
-         *
-         * @deprecated implement and call {@link #statusSnapshot}
-         */
-        @Deprecated
-        default ServerFigures figures() {
-            throw new UnsupportedOperationException("use statusSnapshot()");
-        }
-
-        @Override
-        @Nullable
-        PeerInspection inspection();
-
-        @Override
-        CompletableFuture<String> journal();
-
-        @Override
-        String standing(int clients);
-
-        @Override
-        CompletableFuture<String> lead(ServerId server);
-
-        @Override
-        MeasuredServer measured();
-    }
-
     /**
      * Creates the port without listening.
      *
@@ -163,7 +125,7 @@ public final class ClientPort {
             Consumer<Outbox> touched,
             ServerConfig config,
             @Nullable TlsContext keys,
-            Answers answers) {
+            WordSource answers) {
         this.transport = transport;
         this.events = events;
         this.links = links;
@@ -508,17 +470,6 @@ public final class ClientPort {
 
     void warn(Problem kind, String ip, String text) {
         events.traceLimited(kind, ip, new TraceEvent.Warning(TraceEvent.Topic.SESSION, text));
-    }
-
-    /**
-     * Lists all connections.
-     *
-     * @param asking the connection that requested the list, or null
-     * @deprecated use {@link #clientConnections}
-     */
-    @Deprecated
-    public List<ConnectionLine> connections(@Nullable ClientLink asking) {
-        return clientConnections(asking).stream().map(ConnectionLine::of).toList();
     }
 
     /** Lists all connections. {@code caller} is the connection that requested the list, or null. */

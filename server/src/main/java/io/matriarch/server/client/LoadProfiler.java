@@ -3,6 +3,7 @@ package io.matriarch.server.client;
 import io.matriarch.core.peer.PeerInspection;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.request.ClientServiceMetrics;
+import io.matriarch.server.http.BlockingWork;
 import io.matriarch.server.internal.inspection.CallerAccess;
 import io.matriarch.server.internal.inspection.VisibleEntries;
 import io.matriarch.server.internal.load.ConnectionLoad;
@@ -45,7 +46,7 @@ final class LoadProfiler {
         this.loop = loop;
     }
 
-    /** Returns the result of the running measurement, or of a new one, as a line of JSON. The future completes on the core thread. */
+    /** Returns the result of the running measurement, or of a new one, as a line of JSON. The future completes on another thread. */
     CompletableFuture<String> measure(Supplier<CallerAccess> caller) {
         if (run == null) {
             LoadMeasurement measurement =
@@ -55,13 +56,18 @@ final class LoadProfiler {
             connections.copy().forEach(this::opened);
             loop.schedule(() -> finish(started), DURATION_MILLIS, TimeUnit.MILLISECONDS);
         }
-        return run.response().thenApply(report -> line(report, caller.get()));
+        return run.response().thenCompose(report -> line(report, caller.get()));
     }
 
-    private String line(LoadReport report, CallerAccess caller) {
+    private static CompletableFuture<String> encode(LoadReport report, Map<String, ?> extraFields) {
         long atMicros = System.currentTimeMillis() * 1000;
+        return CompletableFuture.supplyAsync(
+                () -> JsonLine.of(atMicros, report, extraFields) + "\n", BlockingWork.JSON);
+    }
+
+    private CompletableFuture<String> line(LoadReport report, CallerAccess caller) {
         if (caller.mayAdminister()) {
-            return JsonLine.of(atMicros, report) + "\n";
+            return encode(report, Map.of());
         }
         VisibleEntries visible = caller.entries(core.get());
         Predicate<LoadReport.Row> isOfPath = row -> visible.paths().test(row.name());
@@ -77,7 +83,7 @@ final class LoadProfiler {
                 caller.mayMonitor() ? report.hosts() : List.of(),
                 report.paths().stream().filter(isOfPath).toList(),
                 report.subtrees().stream().filter(isOfPath).toList());
-        return JsonLine.of(atMicros, shown, Map.of("restricted", true)) + "\n";
+        return encode(shown, Map.of("restricted", true));
     }
 
     void opened(ClientLink link) {

@@ -34,6 +34,9 @@ public final class BlockingWork {
     @Internal
     public static final Executor DIRECTORIES = threads("matriarch-directories", 2);
 
+    /** For small JSON responses, the first of which initializes the mapper. They must not wait for the large ones. */
+    public static final Executor JSON = threads("matriarch-json", 1);
+
     private static final int IDLE_SECONDS = 10;
 
     private BlockingWork() {}

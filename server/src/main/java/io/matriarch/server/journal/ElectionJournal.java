@@ -12,6 +12,7 @@ import io.matriarch.wire.election.PeerState;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -37,6 +38,9 @@ import org.slf4j.LoggerFactory;
 public final class ElectionJournal {
     /** The delay between the first buffered entry and the write. */
     public static final int DELAY_MILLIS = 200;
+
+    /** The longest time that a starting server postpones the write until it serves. */
+    public static final Duration MAX_STARTUP_DELAY = Duration.ofSeconds(2);
 
     /** The maximum number of buffered entries. Further entries are dropped and counted. */
     static final int MAX_WAITING = 20_000;
@@ -69,7 +73,12 @@ public final class ElectionJournal {
     private boolean isFlushDue;
     private boolean hasWarned;
 
-    private record Noted(long atMicros, Record entry) {}
+    private record Noted(long atMicros, Record entry) {
+        /** Writer thread only. */
+        String line() {
+            return JsonLine.of(atMicros, entry);
+        }
+    }
 
     private ElectionJournal(
             Path directory,
@@ -234,13 +243,12 @@ public final class ElectionJournal {
         List<Noted> batch = noted;
         noted = new ArrayList<>();
         waiting.addAndGet(batch.size());
-        String head = head();
+        Noted head = head();
         writer.execute(() -> write(head, batch));
     }
 
-    private String head() {
-        Now now = clock.get();
-        return JsonLine.of(micros(now), roster);
+    private Noted head() {
+        return new Noted(micros(clock.get()), roster);
     }
 
     /**
@@ -252,8 +260,8 @@ public final class ElectionJournal {
         if (writer.isShutdown()) {
             return CompletableFuture.completedFuture("");
         }
-        String head = head();
-        return CompletableFuture.supplyAsync(() -> head + "\n" + tail() + "{\"kind\":\"end\"}\n", writer);
+        Noted head = head();
+        return CompletableFuture.supplyAsync(() -> head.line() + "\n" + tail() + "{\"kind\":\"end\"}\n", writer);
     }
 
     /** Waits, with a timeout, for the submitted entries to be written. May be called from any thread after the last entry. */
@@ -281,13 +289,9 @@ public final class ElectionJournal {
 
     // --- on the writer thread --------------------------------------------------------------------------------------
 
-    private void write(String head, List<Noted> batch) {
-        List<String> lines = new ArrayList<>(batch.size());
-        for (Noted one : batch) {
-            lines.add(JsonLine.of(one.atMicros(), one.entry()));
-        }
+    private void write(Noted head, List<Noted> batch) {
         try {
-            files.append(head, lines);
+            files.append(head.line(), batch.stream().map(Noted::line).toList());
             hasWarned = false;
         } catch (IOException e) {
             warn("written", e);

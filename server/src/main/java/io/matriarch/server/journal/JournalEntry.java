@@ -15,7 +15,13 @@ public sealed interface JournalEntry {
      * @param version the server's software version
      */
     record Roster(ServerId sid, String version, List<ServerId> voters, List<ServerId> observers)
-            implements JournalEntry {}
+            implements JournalEntry {
+        /** Copies the lists, which must not contain null. */
+        public Roster {
+            voters = List.copyOf(voters);
+            observers = List.copyOf(observers);
+        }
+    }
 
     /** The process started with this state on disk. */
     record Started(ServerId sid, Zxid lastLogged, long currentEpoch, long acceptedEpoch) implements JournalEntry {}

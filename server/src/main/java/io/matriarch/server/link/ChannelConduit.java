@@ -68,7 +68,7 @@ public final class ChannelConduit implements Conduit {
     }
 
     /** Returns a future that completes when the socket has accepted all earlier writes. */
-    ChannelFuture written() {
+    private ChannelFuture written() {
         // Only plaintext can take the shortcut: writes that wait for a TLS handshake are not counted in waitingBytes.
         return socket != null && waitingBytes() == 0 && channel.isActive()
                 ? channel.newSucceededFuture()
@@ -81,7 +81,7 @@ public final class ChannelConduit implements Conduit {
     }
 
     /** Like {@link #written}, but also sends close_notify on a TLS connection. */
-    ChannelFuture ended() {
+    private ChannelFuture ended() {
         SslHandler tls = channel.pipeline().get(SslHandler.class);
         return tls == null ? written() : tls.closeOutbound();
     }

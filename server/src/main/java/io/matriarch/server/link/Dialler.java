@@ -231,15 +231,4 @@ public final class Dialler {
         }
         return elapsedNanos < MIN_KERNEL_TIMEOUT_NANOS;
     }
-
-    /**
-     * Returns whether a connection that failed immediately was refused.
-     *
-     * @deprecated cannot recognize the kernel's connect timeout; use {@link #isRefusal(Throwable, long)}
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // callers must pass the real duration
-    public static boolean isRefusal(Throwable failure) {
-        return isRefusal(failure, 0);
-    }
 }

@@ -4,7 +4,6 @@ import io.matriarch.server.internal.Internal;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.JuteWriter;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.concurrent.Executor;
@@ -266,35 +265,6 @@ public final class Outbox {
         } else {
             paced.add(action);
         }
-    }
-
-    /**
-     * Like {@link #flushThen}, for a Netty channel only.
-     *
-     * @deprecated use {@link #flushThen}, which works for every connection
-     */
-    @Deprecated
-    public ChannelFuture flushAndTell() {
-        flush();
-        return ofNetty().written();
-    }
-
-    /**
-     * Like {@link #endThen}, for a Netty channel only.
-     *
-     * @deprecated use {@link #endThen}, which works for every connection
-     */
-    @Deprecated
-    public ChannelFuture flushAndEnd() {
-        flush();
-        return ofNetty().ended();
-    }
-
-    private ChannelConduit ofNetty() {
-        if (conduit instanceof ChannelConduit channel) {
-            return channel;
-        }
-        throw new IllegalStateException("this connection has no channel; use flushThen or endThen");
     }
 
     /** Limits the size of the buffer that is kept from one batch to the next. */

@@ -102,18 +102,6 @@ public final class ReceiveBuffer {
         }
     }
 
-    /**
-     * Frees the memory if the buffer is empty.
-     *
-     * @deprecated drop the reference to the buffer instead
-     */
-    @Deprecated
-    public void trim() {
-        if (start == end) {
-            array = NONE;
-        }
-    }
-
     private void reserve(int count) {
         if (array.length - end >= count) {
             return;

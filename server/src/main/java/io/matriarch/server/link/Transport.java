@@ -94,17 +94,6 @@ public final class Transport {
                 .handler(tracked(null));
     }
 
-    /**
-     * Returns true.
-     *
-     * @deprecated connections can always bypass Netty's channels
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public boolean isDirect() {
-        return true;
-    }
-
     /** Returns a bootstrap for one outbound connection with the given connect timeout. */
     public Bootstrap client(int timeoutMillis, ChannelHandler handler) {
         ChannelFactory<Channel> channel = () -> new PlainSocket(scratch);

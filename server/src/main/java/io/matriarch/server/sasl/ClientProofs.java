@@ -11,7 +11,6 @@ import io.matriarch.server.internal.Internal;
 import io.matriarch.server.link.EventQueue;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Id;
-import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.HashMap;
@@ -71,17 +70,6 @@ public final class ClientProofs {
                 new DefaultThreadFactory("matriarch-proofs", true));
         pool.allowCoreThreadTimeOut(true);
         this.threads = pool;
-    }
-
-    /**
-     * Like {@link #judge(Effect.JudgeProof, String)}, but calls {@link #ended} automatically when the channel closes.
-     *
-     * @deprecated use {@link #judge(Effect.JudgeProof, String)}, which does not need a Netty channel
-     */
-    @Deprecated
-    public void judge(Effect.JudgeProof request, Channel channel, String address) {
-        judge(request, address);
-        channel.closeFuture().addListener(closed -> ended(request.link()));
     }
 
     /** Verifies credentials asynchronously and reports the result to the core, unless the client disconnects first. */

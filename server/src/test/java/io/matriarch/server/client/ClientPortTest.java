@@ -13,6 +13,9 @@ import io.matriarch.harness.ensemble.Background;
 import io.matriarch.harness.ensemble.Loopback;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.ServerConfig;
+import io.matriarch.server.internal.inspection.ConnectionStatus;
+import io.matriarch.server.internal.words.WordCaller;
+import io.matriarch.server.internal.words.WordSource;
 import io.matriarch.server.link.LinkTable;
 import io.matriarch.server.link.NameLookup;
 import io.matriarch.server.link.Outbox;
@@ -21,10 +24,11 @@ import io.matriarch.server.link.Transport;
 import io.matriarch.server.metrics.MeasuredServer;
 import io.matriarch.server.metrics.Metrics;
 import io.matriarch.server.metrics.Readings;
+import io.matriarch.server.metrics.Sizes;
+import io.matriarch.server.metrics.StatusSnapshot;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.JuteWriter;
 import io.matriarch.wire.ServerId;
-import io.matriarch.wire.Zxid;
 import io.matriarch.wire.client.ConnectResponse;
 import io.matriarch.wire.client.Reply;
 import io.matriarch.wire.client.Response;
@@ -53,7 +57,6 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The client port over real sockets, with a recorder in the core's place (CLIENT-2 and CLIENT-17, SURFACE-3.1). */
-@SuppressWarnings("deprecation") // covers an implementation of Answers that provides only figures()
 @VerifyTier
 class ClientPortTest {
     @TempDir
@@ -94,17 +97,17 @@ class ClientPortTest {
         }
     }
 
-    private ClientPort.Answers answers(ServerFigures figures) {
+    private WordSource answers() {
         Measured measured = new Measured();
-        return new ClientPort.Answers() {
+        return new WordSource() {
             @Override
             public CompletableFuture<Void> whenStarted() {
                 return started;
             }
 
             @Override
-            public ServerFigures figures() {
-                return figures;
+            public StatusSnapshot statusSnapshot() {
+                return StatusSnapshot.of(null, 0, new Sizes());
             }
 
             @Override
@@ -118,8 +121,8 @@ class ClientPortTest {
             }
 
             @Override
-            public String standing(int clients) {
-                return clients + " clients\n";
+            public CompletableFuture<String> standing(int clients, WordCaller caller) {
+                return CompletableFuture.completedFuture(clients + " clients\n");
             }
 
             @Override
@@ -140,26 +143,7 @@ class ClientPortTest {
                         .clientAddress("127.0.0.1", 0)
                         .fourLetterWords(List.of("ruok", "stat")))
                 .build();
-        ServerFigures idle = new ServerFigures(
-                false,
-                false,
-                "looking",
-                null,
-                Zxid.ZERO,
-                0,
-                0,
-                0,
-                0,
-                0,
-                0,
-                0,
-                0,
-                new ServerFigures.Traffic(0, 0, 0, 0, 0, 0),
-                null,
-                "",
-                null,
-                null);
-        clients = new ClientPort(transport, events, links, Outbox::flush, config, null, answers(idle));
+        clients = new ClientPort(transport, events, links, Outbox::flush, config, null, answers());
         CompletableFuture<CompletableFuture<Void>> opening = new CompletableFuture<>();
         transport.loop().execute(() -> opening.complete(clients.open(names)));
         opening.join().join();
@@ -325,8 +309,8 @@ class ClientPortTest {
 
     /** Asked on the event loop, which goes on to hear of ends between two questions. */
     private List<String> listed() {
-        return CompletableFuture.supplyAsync(() -> clients.connections(null), transport.loop()).join().stream()
-                .map(ConnectionLine::address)
+        return CompletableFuture.supplyAsync(() -> clients.clientConnections(null), transport.loop()).join().stream()
+                .map(ConnectionStatus::address)
                 .sorted()
                 .toList();
     }

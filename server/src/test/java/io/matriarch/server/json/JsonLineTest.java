@@ -1,16 +1,23 @@
 package io.matriarch.server.json;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.port.TraceEvent.DecisionRule;
 import io.matriarch.core.port.TraceEvent.VoteRule;
 import io.matriarch.server.journal.JournalEntry;
+import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.PeerState;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /** The lines to the byte: other programs read them, and so do later releases of this one. */
 class JsonLineTest {
@@ -79,6 +86,46 @@ class JsonLineTest {
     @Test
     void textOfOthersCannotBreakOutOfItsLine() {
         assertThat(line(new JournalEntry.Stopped("a \"b\" \\ c\nd\u2028é")))
-                .endsWith("\"reason\":\"a \\\"b\\\" \\\\ c\\u000ad\\u2028\\u00e9\"}");
+                .endsWith("\"reason\":\"a \\\"b\\\" \\\\ c\\nd\\u2028\\u00E9\"}");
+    }
+
+    @Test
+    void componentThatStartsWithIs_keepsItsName() {
+        TraceEvent.CandidacyChanged event = new TraceEvent.CandidacyChanged(true, "none");
+        assertThat(line(event)).endsWith("\"candidacyChanged\",\"isCandidate\":true,\"problem\":\"none\"}");
+        assertThat(JsonLine.read(Json.MAPPER.readTree(line(event)), event.getClass()))
+                .isEqualTo(event);
+    }
+
+    @Test
+    void methodOfARecord_isNotAField() {
+        assertThat(line(new TraceEvent.ForeignHistory(TWO, new EnsembleId(7), EnsembleId.NONE)))
+                .endsWith("\"peer\":2,\"theirs\":{\"value\":7},\"ours\":{\"value\":0}}");
+    }
+
+    @Test
+    void read_ignoresUnknownFields() {
+        JournalEntry.Started entry = new JournalEntry.Started(TWO, new Zxid(-1), 3, 4);
+        String line = JsonLine.of(1, entry, Map.of("added", List.of(OWN)));
+        assertThat(JsonLine.read(Json.MAPPER.readTree(line), entry.getClass())).isEqualTo(entry);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "null",
+                "[]",
+                "{'sid':2,'lastLogged':'0x1','currentEpoch':3}",
+                "{'sid':2,'lastLogged':'0x1','currentEpoch':3,'acceptedEpoch':null}",
+                "{'sid':null,'lastLogged':'0x1','currentEpoch':3,'acceptedEpoch':4}",
+                "{'sid':'two','lastLogged':'0x1','currentEpoch':3,'acceptedEpoch':4}",
+                "{'sid':2,'lastLogged':'1','currentEpoch':3,'acceptedEpoch':4}",
+                "{'sid':2,'lastLogged':{},'currentEpoch':3,'acceptedEpoch':4}"
+            })
+    void read_rejectsMissingAndInvalidFields(String text) {
+        JsonNode fields = Json.MAPPER.readTree(text.replace('\'', '"'));
+        assertThatThrownBy(() -> JsonLine.read(fields, JournalEntry.Started.class))
+                .isInstanceOf(JacksonException.class);
     }
 }

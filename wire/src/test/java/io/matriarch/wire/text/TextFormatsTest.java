@@ -11,16 +11,6 @@ class TextFormatsTest {
     private static final String TEXT = "\"\\\n\u001b\u009bé";
 
     @Test
-    void json_escapesQuotesAndControlCharacters() {
-        StringBuilder readable = new StringBuilder();
-        StringBuilder ascii = new StringBuilder();
-        Escapes.appendJson(readable, TEXT);
-        Escapes.appendAsciiJson(ascii, TEXT);
-        assertThat(readable).hasToString("\"\\\"\\\\\\n\\u001B\u009bé\"");
-        assertThat(ascii).hasToString("\"\\\"\\\\\\u000a\\u001b\\u009b\\u00e9\"");
-    }
-
-    @Test
     void printable_escapesOnlyControlCharacters() {
         assertThat(Escapes.printable(TEXT)).isEqualTo("\"\\\\u000a\\u001b\\u009bé");
     }

@@ -3,13 +3,13 @@ package io.matriarch.server.internal.host;
 import io.matriarch.core.isolation.IsolationPolicy;
 import io.matriarch.core.peer.PeerInspection;
 import io.matriarch.server.admin.AdminPort;
-import io.matriarch.server.client.ClientPort;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.internal.disk.FsyncLatencies;
 import io.matriarch.server.internal.inspection.CallerAccess;
 import io.matriarch.server.internal.log.AuditLog;
 import io.matriarch.server.internal.operator.PendingTransfers;
 import io.matriarch.server.internal.words.WordCaller;
+import io.matriarch.server.internal.words.WordSource;
 import io.matriarch.server.journal.ElectionJournal;
 import io.matriarch.server.metrics.MeasuredServer;
 import io.matriarch.server.metrics.MetricsCollector;
@@ -27,7 +27,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Takes the server's status snapshots and supplies the other state that four-letter words report. Event loop only. */
-final class FourLetterWordSource implements ClientPort.Answers {
+final class FourLetterWordSource implements WordSource {
     private final CoreLoop core;
     private final FsyncLatencies fsyncs;
     private final Sizes proposalSizes;
@@ -111,16 +111,11 @@ final class FourLetterWordSource implements ClientPort.Answers {
     }
 
     @Override
-    public String standing(int clients) {
-        return peerCommand.of(
-                core.status(), core.inspection(), clients, path -> false, !CallerAccess.isolates(config), List.of());
-    }
-
-    @Override
-    public String standing(int clients, WordCaller caller) {
+    public CompletableFuture<String> standing(int clients, WordCaller caller) {
         PeerInspection inspection = core.inspection();
         if (inspection == null || !(caller.remoteAddress() instanceof InetSocketAddress remote)) {
-            return standing(clients);
+            return peerCommand.of(
+                    core.status(), inspection, clients, path -> false, !CallerAccess.isolates(config), List.of());
         }
         // Anyone may send peer by default. The test is built only if a warning has a path.
         CallerAccess access = caller.access();

@@ -8,6 +8,7 @@ import io.matriarch.core.request.KeeperStatus;
 import io.matriarch.server.client.PeerAnswer;
 import io.matriarch.server.config.AdminSettings;
 import io.matriarch.server.config.ServerConfig;
+import io.matriarch.server.http.BlockingWork;
 import io.matriarch.server.internal.disk.FsyncLatencies;
 import io.matriarch.server.internal.inspection.CallerAccess;
 import io.matriarch.server.json.JsonLine;
@@ -22,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -42,11 +44,12 @@ final class PeerCommand {
     }
 
     /**
-     * The answer to {@code peer}: one line of JSON, or a sentence followed by one line for each warning, tree size and overload.
+     * The answer to {@code peer}: one line of JSON, or a sentence followed by one line for each warning, tree size and overload. Reads
+     * the state on the event loop, and encodes it on another thread.
      *
      * @param mayQuote whether the isolation policy lets the caller see log lines about clients, which can have any path
      */
-    String of(
+    CompletableFuture<String> of(
             @Nullable PeerStatus status,
             @Nullable PeerInspection core,
             int clients,
@@ -56,16 +59,9 @@ final class PeerCommand {
         List<String> active = new ArrayList<>(warnings.active(mayName));
         active.addAll(clientWarnings);
         if (config.isStandalone()) {
-            return "A standalone server has no ensemble.\n" + warningLines(active)
-                    + treeSizes(core).entrySet().stream()
-                            .map(size -> size.getKey() + ": " + size.getValue() + "\n")
-                            .collect(Collectors.joining())
-                    + (status == null || !status.integrity().ensemble().isKnown()
-                            ? ""
-                            : "ensembleId: " + status.integrity().ensemble() + "\n")
-                    + protectionLines(core) + overloadLines(core, mayQuote);
+            return standalone(status, core, active, overload(core, mayQuote));
         } else if (status == null) {
-            return "This server has only just begun.\n" + warningLines(active);
+            return CompletableFuture.completedFuture("This server has only just begun.\n" + warningLines(active));
         }
         FsyncLatencies.Latency latency = fsyncs.latency();
         PeerAnswer answer = new PeerAnswer(
@@ -114,8 +110,25 @@ final class PeerCommand {
         more.put("isolation", CallerAccess.isolates(config));
         more.put("sessionSecrets", fingerprints(core));
         more.put("overload", overload(core, mayQuote));
-        more.put("lagging", core == null ? List.of() : core.lagging());
-        return JsonLine.of(System.currentTimeMillis() * 1000, answer, more) + "\n";
+        more.put("lagging", core == null ? List.of() : List.copyOf(core.lagging()));
+        long atMicros = System.currentTimeMillis() * 1000;
+        return CompletableFuture.supplyAsync(() -> JsonLine.of(atMicros, answer, more) + "\n", BlockingWork.JSON);
+    }
+
+    private CompletableFuture<String> standalone(
+            @Nullable PeerStatus status,
+            @Nullable PeerInspection core,
+            List<String> active,
+            List<OverloadCount> overload) {
+        String text = "A standalone server has no ensemble.\n" + warningLines(active)
+                + treeSizes(core).entrySet().stream()
+                        .map(size -> size.getKey() + ": " + size.getValue() + "\n")
+                        .collect(Collectors.joining())
+                + (status == null || !status.integrity().ensemble().isKnown()
+                        ? ""
+                        : "ensembleId: " + status.integrity().ensemble() + "\n")
+                + protectionLines(core);
+        return CompletableFuture.supplyAsync(() -> text + overloadLines(overload), BlockingWork.JSON);
     }
 
     private String protectionLines(@Nullable PeerInspection core) {
@@ -155,8 +168,8 @@ final class PeerCommand {
                 .toList();
     }
 
-    private String overloadLines(@Nullable PeerInspection core, boolean mayQuote) {
-        return overload(core, mayQuote).stream()
+    private static String overloadLines(List<OverloadCount> overload) {
+        return overload.stream()
                 .map(count -> OverloadCount.LINE_PREFIX + JsonLine.of(System.currentTimeMillis() * 1000, count) + "\n")
                 .collect(Collectors.joining());
     }

@@ -89,11 +89,11 @@ final class FourLetterWordHandler {
             return;
         }
         if (word.equals(FourLetterWords.BUSY)) {
-            caller.measureLoad().thenAccept(caller::respond);
+            caller.measureLoad().thenAcceptAsync(caller::respond, loop);
             return;
         }
         if (word.equals(FourLetterWords.PEER)) {
-            caller.respond(source.standing(caller.connectionCount() - 1, caller));
+            source.standing(caller.connectionCount() - 1, caller).thenAcceptAsync(caller::respond, loop);
             return;
         }
         if (isListing && FourLetterWords.mayBeLong(word)) {

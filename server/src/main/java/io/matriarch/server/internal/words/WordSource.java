@@ -33,13 +33,8 @@ public interface WordSource extends GuardedServer {
     /** Returns the newest election journal entries, one per line. The future may complete on any thread. */
     CompletableFuture<String> journal();
 
-    /** Returns the response to {@code peer}, given the number of connected {@code clients}. */
-    String standing(int clients);
-
-    /** Like {@link #standing(int)}, with the paths of znodes that {@code caller} may learn. */
-    default String standing(int clients, WordCaller caller) {
-        return standing(clients);
-    }
+    /** Returns the response to {@code peer}, with the paths that {@code caller} may learn. The future may complete on any thread. */
+    CompletableFuture<String> standing(int clients, WordCaller caller);
 
     /** Returns the names that monitoring data may show to {@code caller}. */
     @Internal

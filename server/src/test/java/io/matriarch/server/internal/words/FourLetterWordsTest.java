@@ -4,13 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.request.ClientStats;
+import io.matriarch.core.request.ThrottleFigures;
 import io.matriarch.core.session.SessionRules;
-import io.matriarch.server.client.ServerFigures;
 import io.matriarch.server.client.ServerVersion;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.internal.inspection.CallerAccess;
 import io.matriarch.server.internal.inspection.ConnectionStatus;
+import io.matriarch.server.metrics.StatusSnapshot;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
@@ -20,14 +21,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Texts to the byte, as SURFACE-3.2 records them from a live server. */
-@SuppressWarnings("deprecation") // also covers the conversion of ServerFigures
 class FourLetterWordsTest {
     private static final String MEMBERSHIP = "server.1=a:1:2:participant\nversion=0";
+    private static final ClientStats IDLE = new ClientStats(0, 0, 0, 0, 0, 0, 0, ThrottleFigures.NONE);
+    private static final StatusSnapshot LOOKING =
+            new StatusSnapshot(null, false, false, "looking", Zxid.ZERO, 0, IDLE, 0, null, "");
 
     /** What the line of a live server said. */
     private static final ClientStats.Link TALKING = new ClientStats.Link(
@@ -92,18 +94,15 @@ class FourLetterWordsTest {
 
     @Test
     void whoServesNobodyShowsNothingAndForgetsNothing() {
-        ServerFigures.Traffic none = new ServerFigures.Traffic(0, 0, 0, 0, 0, 0);
-        ServerFigures looking = new ServerFigures(
-                false, false, "looking", null, Zxid.ZERO, 0, 0, 0, 0, 0, 0, 0, 0, none, null, "", null, null);
         for (String word : List.of("srst", "crst", "dump", "wchs", "wchc", "wchp")) {
-            assertThat(answer(word, looking)).isEqualTo("This ZooKeeper instance is not currently serving requests\n");
+            assertThat(answer(word, LOOKING)).isEqualTo("This ZooKeeper instance is not currently serving requests\n");
         }
-        assertThat(answer("hash", looking)).isEqualTo("This ZooKeeper instance is not currently serving requests");
+        assertThat(answer("hash", LOOKING)).isEqualTo("This ZooKeeper instance is not currently serving requests");
     }
 
     @Test
     void idleAverageLatencyHasOneDecimal() {
-        ServerFigures idle = figures("standalone", null, new ServerFigures.Traffic(0, 0, 0, 0, 0.0, 0), null);
+        StatusSnapshot idle = new StatusSnapshot(null, true, false, "standalone", Zxid.ZERO, 5, IDLE, 0, null, "");
 
         assertThat(answer("srvr", idle))
                 .contains("\nLatency min/avg/max: 0/0.0/0\n")
@@ -118,56 +117,18 @@ class FourLetterWordsTest {
 
     @Test
     void serverWithoutQuorumSaysSo() {
-        ServerFigures looking = new ServerFigures(
-                false,
-                false,
-                "looking",
-                null,
-                Zxid.ZERO,
-                0,
-                0,
-                0,
-                0,
-                0,
-                0,
-                0,
-                0,
-                new ServerFigures.Traffic(0, 0, 0, 0, 0, 0),
-                null,
-                "",
-                null,
-                null);
-
         for (String word : List.of("srvr", "stat", "mntr", "conf")) {
-            assertThat(answer(word, looking)).isEqualTo("This ZooKeeper instance is not currently serving requests\n");
+            assertThat(answer(word, LOOKING)).isEqualTo("This ZooKeeper instance is not currently serving requests\n");
         }
-        assertThat(answer("isro", looking)).isEqualTo("null");
-        assertThat(answer("ruok", looking)).isEqualTo("imok");
+        assertThat(answer("isro", LOOKING)).isEqualTo("null");
+        assertThat(answer("ruok", LOOKING)).isEqualTo("imok");
         assertThat(answer("isro", leading())).isEqualTo("rw");
     }
 
     @Test
     void aReadOnlyServerSaysThatItIs() {
-        ServerFigures.Traffic none = new ServerFigures.Traffic(0, 0, 0, 0, 0, 0);
-        ServerFigures readOnly = new ServerFigures(
-                false,
-                true,
-                "read-only",
-                null,
-                new Zxid(0xe3L),
-                56,
-                1,
-                2,
-                3,
-                4,
-                4000,
-                0,
-                0,
-                none,
-                null,
-                "",
-                null,
-                null);
+        StatusSnapshot readOnly =
+                new StatusSnapshot(null, false, true, "read-only", new Zxid(0xe3L), 56, IDLE, 0, null, "");
 
         assertThat(answer("isro", readOnly)).isEqualTo("ro");
         assertThat(answer("srvr", readOnly))
@@ -199,7 +160,7 @@ class FourLetterWordsTest {
                 + dir + "/version-2\ndataLogSize=478\ntickTime=2000\nmaxClientCnxns=60\nminSessionTimeout=4000\n"
                 + "maxSessionTimeout=40000\nclientPortListenBacklog=-1\n";
 
-        assertThat(new FourLetterWords(alone).answer("conf", leading().toSnapshot(null), null, caller()))
+        assertThat(new FourLetterWords(alone).answer("conf", leading(), null, caller()))
                 .isEqualTo(common + "serverId=0\n");
 
         List<MemberConfig> members =
@@ -209,7 +170,7 @@ class FourLetterWordsTest {
                 .tickMillis(2000)
                 .ensemble(new ServerId(2), members)
                 .build();
-        assertThat(new FourLetterWords(member).answer("conf", leading().toSnapshot(null), null, caller()))
+        assertThat(new FourLetterWords(member).answer("conf", leading(), null, caller()))
                 .isEqualTo(
                         common + "serverId=2\ninitLimit=10\nsyncLimit=5\nelectionAlg=3\nelectionPort=4\nquorumPort=3\n"
                                 + "peerType=0\nmembership: \n" + MEMBERSHIP);
@@ -222,7 +183,7 @@ class FourLetterWordsTest {
                 .ensemble(new ServerId(1), List.of(MemberConfig.participant(1, "a", 1, 2)))
                 .build();
         String agreed = "server.1=a:5:6:observer\nserver.2=b:3:4:participant\nversion=100000005";
-        assertThat(new FourLetterWords(atStart).answer("conf", leading(agreed).toSnapshot(null), null, caller()))
+        assertThat(new FourLetterWords(atStart).answer("conf", leading(agreed), null, caller()))
                 .endsWith("electionPort=6\nquorumPort=5\npeerType=1\nmembership: \n" + agreed);
     }
 
@@ -240,53 +201,19 @@ class FourLetterWordsTest {
                 ServerConfig.builder().dataDir(dir).fourLetterWords(allowed).build());
     }
 
-    private String answer(String word, ServerFigures figures) {
-        return words(List.of("*")).answer(word, figures.toSnapshot(null), null, caller());
+    private String answer(String word, StatusSnapshot status) {
+        return words(List.of("*")).answer(word, status, null, caller());
     }
 
-    private static ServerFigures leading() {
+    private static StatusSnapshot leading() {
         return leading(MEMBERSHIP);
     }
 
-    private static ServerFigures leading(String membership) {
-        return figures(
-                "leader",
-                "leading - broadcast",
-                new ServerFigures.Traffic(390, 483, 1, 0, 2.685712, 86),
-                new ServerFigures.Leader(2, 2, 0, 3, 0, 4, 48, 36, 92),
-                membership);
-    }
-
-    private static ServerFigures figures(
-            String mode, @Nullable String state, ServerFigures.Traffic traffic, ServerFigures.@Nullable Leader leader) {
-        return figures(mode, state, traffic, leader, MEMBERSHIP);
-    }
-
-    private static ServerFigures figures(
-            String mode,
-            @Nullable String state,
-            ServerFigures.Traffic traffic,
-            ServerFigures.@Nullable Leader leader,
-            String membership) {
-        return new ServerFigures(
-                true,
-                false,
-                mode,
-                state,
-                new Zxid(0x1000000e3L),
-                56,
-                1,
-                2,
-                3,
-                5,
-                4000,
-                7,
-                8,
-                traffic,
-                leader,
-                membership,
-                null,
-                null);
+    private static StatusSnapshot leading(String membership) {
+        ClientStats clients = new ClientStats(0, 1, 390, 483, 0, 2.685712, 86, ThrottleFigures.NONE);
+        StatusSnapshot.ProposalSizes proposals = new StatusSnapshot.ProposalSizes(48, 36, 92);
+        return new StatusSnapshot(
+                null, true, false, "leader", new Zxid(0x1000000e3L), 56, clients, 8, proposals, membership);
     }
 
     private static WordCaller caller() {

@@ -15,7 +15,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** JSON to the byte as Apache's server writes it (SURFACE-4). */
-class JsonPageTest {
+class AdminJsonTest {
+    private static String page(Map<String, Object> fields) {
+        return AdminPort.json(200, fields).body().asUtf8();
+    }
+
     /** Recorded answers of every form: nested, empty, lists of texts, of numbers and of objects, decimals. */
     @ParameterizedTest
     @ValueSource(
@@ -32,9 +36,9 @@ class JsonPageTest {
                 "observer/zabstate"
             })
     void whatWasRecordedIsWrittenAsItWas(String name) throws IOException {
-        try (InputStream in = JsonPageTest.class.getResourceAsStream(name + ".json")) {
+        try (InputStream in = AdminJsonTest.class.getResourceAsStream(name + ".json")) {
             String recorded = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-            assertThat(JsonPage.of(JsonValue.object(recorded))).isEqualTo(recorded.strip());
+            assertThat(page(JsonValue.object(recorded))).isEqualTo(recorded.strip());
         }
     }
 
@@ -44,8 +48,7 @@ class JsonPageTest {
         odd.put("a \"quoted\" \\ key", "line\nbreak\tand \u0001");
         odd.put("not a number", Double.NaN);
         odd.put("list", Arrays.asList(1, null, true, List.of()));
-        assertThat(JsonPage.of(odd)).contains("\\u0001").contains("\"NaN\"").contains("[ 1, null, true, [ ] ]");
-        assertThat(JsonValue.object(JsonPage.of(odd)).get("a \"quoted\" \\ key"))
-                .isEqualTo("line\nbreak\tand \u0001");
+        assertThat(page(odd)).contains("\\u0001").contains("\"NaN\"").contains("[ 1, null, true, [ ] ]");
+        assertThat(JsonValue.object(page(odd)).get("a \"quoted\" \\ key")).isEqualTo("line\nbreak\tand \u0001");
     }
 }
