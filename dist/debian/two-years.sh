@@ -4,7 +4,7 @@
 #
 #   dist/debian/two-years.sh OLD NEW [ROOT.tar]
 #
-# OLD is release 0.2.0, and NEW is the build under test. Both are tarballs, or both are Debian packages.
+# OLD is release 0.3.0, and NEW is the build under test. Both are tarballs, or both are Debian packages.
 #
 # shellcheck disable=SC2016,SC2317 # "check" evaluates its argument
 set -euo pipefail
@@ -77,7 +77,7 @@ unpack "$new" "$work/new"
 for n in $servers 5; do create "$n"; done
 
 PATH=$work/old/bin:$PATH
-check "release 0.2.0 deploys" 'matriarch init zk{1,2,3}.example.com && matriarch deploy --package "$old" && matriarch app add load'
+check "release 0.3.0 deploys" 'matriarch init zk{1,2,3}.example.com && matriarch deploy --package "$old" && matriarch app add load'
 cp -a ensemble first-day
 cp -a ensemble/apps/load app
 sed -i "s#$PWD/ensemble/apps/load/#$PWD/app/#" app/client.properties
@@ -93,8 +93,8 @@ step "without --yes, an upgrade restarts nothing" \
 step "the servers are upgraded" '(umask 027 && matriarch deploy --yes) && on_servers matriarch version | grep -c "^$(matriarch version |
     head -n 1 | cut -d" " -f1,2) " | grep -x 3'
 step "the heap changes" 'describe heap \"300m\" && matriarch deploy --yes && have_option -Xmx300m'
-step "an invalid setting restarts nothing" 'processes > before && describe settings [\"tickTime=often\"] &&
-    fails_with tickTime matriarch deploy --yes && processes | cmp - before && describe settings []'
+step "an invalid setting restarts nothing" 'processes > before && describe hostSettings "{\"zk1.example.com\": [\"tickTime=often\"]}" &&
+    fails_with tickTime matriarch deploy --yes && processes | cmp - before && describe hostSettings {}'
 step "a server that does not start is rolled back" 'describe jvmOptions [\"-javaagent:/missing.jar\"] &&
     fails_with "serving with its former state" matriarch deploy --yes && [ "$(processes | grep -cFxf before)" = 2 ] &&
     on_servers "! sudo grep missing.jar /etc/default/matriarch" && describe jvmOptions []'
@@ -113,7 +113,7 @@ create 4
 servers='1 3 4'
 step "a dead host is replaced" 'matriarch member replace zk2.example.com zk4.example.com && have_option -Xmx300m && backup_follows &&
     grep zk4 "$work/zk5/etc/matriarch-backup/context.properties"'
-step "stale copies are refused" 'fails_with behind matriarch deploy --dir stale --yes && fails_with rotation "$work/old/bin/matriarch" deploy \
+step "stale copies are refused" 'fails_with behind matriarch deploy --dir stale --yes && fails_with behind "$work/old/bin/matriarch" deploy \
     --dir first-day --wait 60s && cmp ensemble/hosts/zk1.example.com/server.pem "$work/zk1/etc/zookeeper/matriarch/server.pem"'
 step "a stale copy is brought up to date" 'matriarch deploy --dir stale --pull && matriarch deploy --dir stale --dry-run | tee /dev/stderr |
     { ! grep -E "server.pem|restart server"; }'

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.matriarch.cli.provision.InitCommand;
-import io.matriarch.cli.provision.directory.Certificates;
-import io.matriarch.cli.provision.directory.EnsembleDirectory;
 import io.matriarch.junit.VerifyTier;
+import io.matriarch.provision.directory.Certificates;
+import io.matriarch.provision.directory.EnsembleDirectory;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -234,5 +234,17 @@ class InitCommandTest {
         return CertificateFactory.getInstance("X.509")
                 .generateCertificates(new ByteArrayInputStream(
                         pem.substring(pem.indexOf("-----BEGIN CERTIFICATE")).getBytes(StandardCharsets.US_ASCII)));
+    }
+
+    @Test
+    void companyCa_listsTheMissingFiles_andCreatesNoKey() {
+        assertThat(init("a --company-ca --alt-name lb.example.com --set maxClientCnxns=7"))
+                .isZero();
+
+        assertThat(output.toString())
+                .contains("authority/servers.pem is missing", "hosts/a/server.pem is missing", "[a, lb.example.com]")
+                .doesNotContain("Warning: --set");
+        assertThat(root().resolve("authority")).isEmptyDirectory();
+        assertThat(root().resolve("hosts/a/server.pem")).doesNotExist();
     }
 }

@@ -1,10 +1,9 @@
 package io.matriarch.cli.option;
 
+import static io.matriarch.wire.text.DurationUnit.MAX_MILLIS;
+
 import io.matriarch.wire.text.DurationUnit;
-import java.math.BigDecimal;
-import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
@@ -16,10 +15,6 @@ import picocli.CommandLine.TypeConversionException;
  * <p>This converter requires a unit. The nested ones are for options whose users already rely on the meaning of a bare number.
  */
 public final class TimeSpan implements ITypeConverter<Long> {
-    private static final Pattern FORM = Pattern.compile("\\+?([0-9]+\\.?[0-9]*|\\.[0-9]+)(ms|[smhd])?");
-
-    /** Leaves room to add a duration to a timestamp. */
-    private static final long MAX_MILLIS = 9_999_999 * DurationUnit.D.millis();
 
     @Override
     public Long convert(String text) {
@@ -80,7 +75,8 @@ public final class TimeSpan implements ITypeConverter<Long> {
 
         @Override
         public Double convert(String text) {
-            return millis(text, DurationUnit.MS, MAX_MILLIS).doubleValue();
+            return converted(() -> DurationUnit.parseMillis(text, DurationUnit.MS, MAX_MILLIS))
+                    .doubleValue();
         }
     }
 
@@ -90,29 +86,14 @@ public final class TimeSpan implements ITypeConverter<Long> {
     }
 
     private static long wholeMillis(String text, @Nullable DurationUnit bareUnit, long maxMillis) {
-        BigDecimal millis = millis(text, bareUnit, maxMillis);
-        if (millis.stripTrailingZeros().scale() > 0) {
-            throw new TypeConversionException("'" + text + "' is too precise: expected a whole number of milliseconds");
-        }
-        return millis.longValueExact();
+        return converted(() -> DurationUnit.parseWholeMillis(text, bareUnit, maxMillis));
     }
 
-    private static BigDecimal millis(String text, @Nullable DurationUnit bareUnit, long maxMillis) {
-        Matcher form = FORM.matcher(text.toLowerCase(Locale.ROOT));
-        DurationUnit unit = null;
-        if (form.matches()) {
-            unit = form.group(2) == null
-                    ? bareUnit
-                    : DurationUnit.valueOf(form.group(2).toUpperCase(Locale.ROOT));
+    private static <T> T converted(Supplier<T> parser) {
+        try {
+            return parser.get();
+        } catch (IllegalArgumentException e) {
+            throw new TypeConversionException(e.getMessage());
         }
-        if (unit == null) {
-            throw new TypeConversionException("'" + text + "' is not a duration: expected a number with a unit, such"
-                    + " as 500ms, 90s, 30m, 2h or 7d");
-        }
-        BigDecimal millis = new BigDecimal(form.group(1)).multiply(BigDecimal.valueOf(unit.millis()));
-        if (millis.compareTo(BigDecimal.valueOf(maxMillis)) > 0) {
-            throw new TypeConversionException("'" + text + "' is too long: expected at most " + format(maxMillis));
-        }
-        return millis;
     }
 }

@@ -1,7 +1,5 @@
 package io.matriarch.cli.provision;
 
-import io.matriarch.cli.provision.directory.App;
-import io.matriarch.cli.provision.directory.Inventory;
 import io.matriarch.wire.text.ShellWords;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,18 +26,5 @@ public final class AppCommand extends ProvisionCommand.Group {
                 "--",
                 "echo",
                 "leading"));
-    }
-
-    /** Throws IllegalArgumentException if the directory does not have {@code name}. */
-    static App named(Inventory inventory, String name) {
-        return inventory
-                .app(name)
-                .orElseThrow(
-                        () -> new IllegalArgumentException(
-                                "this directory has no application '" + name + "', only "
-                                        + inventory.apps().stream()
-                                                .map(App::name)
-                                                .toList()
-                                        + ". If another copy has added it, use that copy, or first run 'app add' in this one."));
     }
 }

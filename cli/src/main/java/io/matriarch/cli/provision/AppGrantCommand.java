@@ -2,11 +2,11 @@ package io.matriarch.cli.provision;
 
 import io.matriarch.admin.member.OperationException;
 import io.matriarch.admin.member.StepRunner;
-import io.matriarch.cli.provision.directory.App;
-import io.matriarch.core.isolation.IsolationRule;
 import io.matriarch.core.isolation.IsolationRule.Grant;
-import io.matriarch.core.isolation.PrivateSubtree;
-import io.matriarch.wire.Id;
+import io.matriarch.provision.directory.App;
+import io.matriarch.provision.ensemble.Enforcement;
+import io.matriarch.provision.ensemble.GrantChange;
+import io.matriarch.provision.ensemble.ManagedEnsemble;
 import io.matriarch.wire.Permission;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -49,13 +49,11 @@ final class AppGrantCommand extends DirectoryCommand.Only {
     @Option(names = "--remove", description = "Withdraw the grant.")
     private boolean removes;
 
-    private boolean wasGranted;
-
     @Override
     void execute(ManagedEnsemble ensemble, StepRunner runner)
             throws OperationException, IOException, InterruptedException {
 
-        App app = AppCommand.named(ensemble.inventory(), name);
+        App app = ensemble.inventory().requireApp(name);
         if (letters != null && removes) {
             throw new IllegalArgumentException("--remove withdraws all permissions; omit --permissions");
         } else if (letters != null && !letters.matches("[" + Permission.LETTERS + "]+")) {
@@ -66,13 +64,7 @@ final class AppGrantCommand extends DirectoryCommand.Only {
                     name + " has the role " + app.role().word() + ", and only the role app can get a grant");
         }
         int permissions = letters == null ? Permission.READ : Permission.bits(letters);
-        Grant wanted;
-        try {
-            wanted = new Grant(permissions, path, Id.ANYONE);
-        } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("invalid PATH '" + path + "': " + e.getMessage(), e);
-        }
-        ensemble.administer(update -> apply(update.draft(), wanted));
+        boolean wasGranted = new GrantChange(name, path, permissions, removes).run(ensemble);
         if (!removes) {
             print(name + " has the permissions " + Permission.letters(permissions) + " at and below " + path + ".");
         } else {
@@ -81,7 +73,7 @@ final class AppGrantCommand extends DirectoryCommand.Only {
                             ? "Removed the grant of " + name + " for " + path + "."
                             : name + " had no grant for " + path + ".");
         }
-        AppCommand.named(ensemble.inventory(), name).parsedRules().stream()
+        ensemble.inventory().requireApp(name).parsedRules().stream()
                 .filter(rule -> rule instanceof Grant other && !other.path().equals(path) && overlaps(other.path()))
                 .map(rule -> ((Grant) rule).path())
                 .distinct()
@@ -91,27 +83,5 @@ final class AppGrantCommand extends DirectoryCommand.Only {
 
     private boolean overlaps(String other) {
         return path.startsWith(other + "/") || other.startsWith(path + "/");
-    }
-
-    private void apply(PolicyDraft draft, Grant wanted) throws OperationException {
-        wasGranted |= draft.remove(name, rule -> isReplaced(rule, wanted));
-        if (removes) {
-            return;
-        }
-        PrivateSubtree subtree = draft.policy().subtreeOf(path);
-        if (subtree == null) {
-            throw new OperationException(
-                    path + " is in no application's subtree, so its ACL decides. See 'matriarch app list'.");
-        } else if (subtree.owners().stream().anyMatch(owner -> name.equals(draft.nameOf(owner)))) {
-            throw new OperationException(
-                    name + " owns " + subtree.root() + " already. NAME is the application that gets access.");
-        }
-        draft.identitiesOf(name).forEach(identity -> draft.add(new Grant(wanted.permissions(), path, identity)));
-    }
-
-    private boolean isReplaced(IsolationRule rule, Grant wanted) {
-        return rule instanceof Grant old
-                && old.path().equals(path)
-                && (removes || old.permissions() != wanted.permissions());
     }
 }

@@ -1,27 +1,27 @@
 package io.matriarch.cli.provision;
 
+import static io.matriarch.provision.directory.CommandHints.command;
+
 import io.matriarch.admin.member.OperationException;
 import io.matriarch.admin.member.StepRunner;
-import io.matriarch.cli.provision.directory.App;
-import io.matriarch.cli.provision.directory.App.Share;
-import io.matriarch.cli.provision.directory.AppCredentials;
-import io.matriarch.cli.provision.directory.EnsembleDirectory;
 import io.matriarch.cli.terminal.Table;
 import io.matriarch.core.isolation.IsolationRule;
 import io.matriarch.core.isolation.IsolationRule.Grant;
+import io.matriarch.provision.directory.App;
+import io.matriarch.provision.directory.App.Share;
+import io.matriarch.provision.directory.EnsembleDirectory;
+import io.matriarch.provision.ensemble.AppListing;
+import io.matriarch.provision.ensemble.Enforcement;
+import io.matriarch.provision.ensemble.ManagedEnsemble;
+import io.matriarch.provision.ensemble.SubtreeUsage;
 import io.matriarch.wire.Permission;
 import io.matriarch.wire.text.Sizes;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
@@ -47,10 +47,6 @@ final class AppListCommand extends DirectoryCommand.Only {
     @Option(names = "--json", description = "Print one JSON object.")
     private boolean isJson;
 
-    private final Map<String, Shares.@Nullable Usage> usages = new HashMap<>();
-    private final Map<String, String> subjects = new HashMap<>();
-    private final SortedSet<String> otherNames = new TreeSet<>();
-
     @Override
     EnsembleDirectory open(Path root) throws IOException {
         return EnsembleDirectory.openToRead(root);
@@ -60,41 +56,21 @@ final class AppListCommand extends DirectoryCommand.Only {
     void execute(ManagedEnsemble ensemble, StepRunner runner)
             throws OperationException, IOException, InterruptedException {
 
-        ensemble.administer(update -> {
-            for (App app : ensemble.inventory().apps()) {
-                if (ensemble.inventory().blueprint().tls()) {
-                    subjects.put(
-                            app.name(),
-                            new AppCredentials(ensemble.directory(), app)
-                                    .identity()
-                                    .id());
-                }
-                usages.put(
-                        app.name(), app.path() == null ? null : update.shares().usage(app.path()));
-            }
-            for (IsolationRule rule : update.draft().policy().rules()) {
-                String name = update.draft().nameOf(rule.identity());
-                if (name != null && !usages.containsKey(name)) {
-                    otherNames.add(name);
-                }
-            }
-        });
-        List<App> apps = ensemble.inventory().apps().stream()
-                .sorted(Comparator.comparing(App::name))
-                .toList();
-        ConnectedClients clients = ConnectedClients.of(ensemble);
+        AppListing listing = AppListing.of(ensemble);
         Enforcement enforcement = Enforcement.of(ensemble, runner);
         if (isJson) {
-            printJson(apps, clients, enforcement);
-        } else if (apps.isEmpty()) {
+            printJson(listing, enforcement);
+        } else if (listing.apps().isEmpty()) {
             print("There are no applications. Add one with: "
                     + command("app add NAME", ensemble.directory().root()));
         } else {
-            printText(apps, clients);
+            printText(listing);
         }
-        clients.failures().forEach(failure -> report("Warning: the numbers of clients are partial: " + failure));
-        if (!otherNames.isEmpty()) {
-            report("The policy also has rules for " + String.join(", ", otherNames)
+        listing.clients()
+                .failures()
+                .forEach(failure -> report("Warning: the numbers of clients are partial: " + failure));
+        if (!listing.otherNames().isEmpty()) {
+            report("The policy also has rules for " + String.join(", ", listing.otherNames())
                     + ", which this directory did not add.");
         }
         enforcement.warnIfIgnored(runner);
@@ -113,8 +89,8 @@ final class AppListCommand extends DirectoryCommand.Only {
         return letters;
     }
 
-    private @Nullable Long used(App app, Function<Shares.Usage, Long> part) {
-        Shares.Usage usage = usages.get(app.name());
+    private static @Nullable Long used(AppListing listing, App app, Function<SubtreeUsage, Long> part) {
+        SubtreeUsage usage = listing.usages().get(app.name());
         return usage == null ? null : part.apply(usage);
     }
 
@@ -122,25 +98,25 @@ final class AppListCommand extends DirectoryCommand.Only {
         return value == Share.NO_LIMIT ? null : Long.valueOf(value);
     }
 
-    private void printJson(List<App> apps, ConnectedClients clients, Enforcement enforcement) {
+    private void printJson(AppListing listing, Enforcement enforcement) {
         ObjectNode json = JsonNodeFactory.instance
                 .objectNode()
                 .put(
                         "enforced",
                         enforcement.ignoring().isEmpty()
                                 && !enforcement.enforcing().isEmpty())
-                .put("clientsComplete", clients.failures().isEmpty());
+                .put("clientsComplete", listing.clients().failures().isEmpty());
         ArrayNode all = json.putArray("apps");
-        for (App app : apps) {
+        for (App app : listing.apps()) {
             ArrayNode grants = all.addObject()
                     .put("name", app.name())
                     .put("role", app.role().word())
                     .put("path", app.path())
-                    .put("znodes", used(app, Shares.Usage::znodes))
+                    .put("znodes", used(listing, app, SubtreeUsage::znodes))
                     .put("maxZnodes", limit(app.share().maxZnodes()))
-                    .put("bytes", used(app, Shares.Usage::bytes))
+                    .put("bytes", used(listing, app, SubtreeUsage::bytes))
                     .put("maxBytes", limit(app.share().maxBytes()))
-                    .put("clients", clients.count(app.name(), subjects.get(app.name())))
+                    .put("clients", listing.clientsOf(app))
                     .put("revoked", app.revoked())
                     .putArray("grants");
             grants(app)
@@ -150,23 +126,25 @@ final class AppListCommand extends DirectoryCommand.Only {
         print(json.toString());
     }
 
-    private void printText(List<App> apps, ConnectedClients clients) {
+    private void printText(AppListing listing) {
         Function<Function<App, String>, List<String>> column =
-                cell -> apps.stream().map(cell).toList();
-        String partial = clients.failures().isEmpty() ? "" : "+";
+                cell -> listing.apps().stream().map(cell).toList();
+        String partial = listing.clients().failures().isEmpty() ? "" : "+";
         Table table = new Table();
         table.text("name", column.apply(App::name));
         table.text("role", column.apply(app -> app.role().word()));
         table.text("path", column.apply(app -> Objects.requireNonNullElse(app.path(), "-")));
         table.numbers(
                 "znodes",
-                column.apply(app ->
-                        ofLimit(used(app, Shares.Usage::znodes), app.share().maxZnodes(), Long::toString)));
+                column.apply(app -> ofLimit(
+                        used(listing, app, SubtreeUsage::znodes), app.share().maxZnodes(), Long::toString)));
         table.numbers(
                 "bytes",
                 column.apply(app -> ofLimit(
-                        used(app, Shares.Usage::bytes), app.share().maxBytes(), n -> Sizes.scaled((double) n, "B"))));
-        table.numbers("clients", column.apply(app -> clients.count(app.name(), subjects.get(app.name())) + partial));
+                        used(listing, app, SubtreeUsage::bytes),
+                        app.share().maxBytes(),
+                        n -> Sizes.scaled((double) n, "B"))));
+        table.numbers("clients", column.apply(app -> listing.clientsOf(app) + partial));
         table.text("state", column.apply(app -> app.revoked() ? "revoked" : "active"));
         table.text(
                 "grants",

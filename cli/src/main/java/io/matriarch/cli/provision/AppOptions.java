@@ -1,7 +1,7 @@
 package io.matriarch.cli.provision;
 
-import io.matriarch.cli.provision.directory.App.Kind;
-import io.matriarch.cli.provision.directory.App.Share;
+import io.matriarch.provision.directory.App.Kind;
+import io.matriarch.provision.directory.App.Share;
 import java.math.BigInteger;
 import java.util.Iterator;
 import java.util.Locale;

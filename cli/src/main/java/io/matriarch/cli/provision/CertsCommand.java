@@ -1,26 +1,20 @@
 package io.matriarch.cli.provision;
 
+import static io.matriarch.provision.directory.CommandHints.command;
+
 import io.matriarch.admin.member.OperationException;
 import io.matriarch.admin.member.StepRunner;
-import io.matriarch.cli.provision.directory.Certificates;
-import io.matriarch.cli.provision.directory.CompanyCertificates;
-import io.matriarch.cli.provision.directory.EnsembleDirectory;
-import io.matriarch.cli.provision.directory.Inventory.Rotation;
-import io.matriarch.cli.provision.directory.Inventory.Server;
-import io.matriarch.cli.provision.directory.IssuedCertificate;
 import io.matriarch.cli.terminal.Table;
+import io.matriarch.provision.directory.EnsembleDirectory;
+import io.matriarch.provision.directory.IssuedCertificate;
+import io.matriarch.provision.ensemble.CertificateOperations;
+import io.matriarch.provision.ensemble.ManagedEnsemble;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -38,23 +32,6 @@ import tools.jackson.databind.node.ObjectNode;
         commandListHeading = "%nCommands:%n",
         subcommands = {CertsCommand.Status.class, CertsCommand.Renew.class, CertsCommand.Rotate.class})
 public final class CertsCommand extends ProvisionCommand.Group {
-
-    private static Certificates certificates(ManagedEnsemble ensemble) throws OperationException {
-        if (!ensemble.inventory().blueprint().tls()) {
-            throw new OperationException(
-                    ensemble.directory().root() + " was created with --plaintext, and has no certificates");
-        }
-        return new Certificates(ensemble.directory());
-    }
-
-    /** Refuses a command that would issue certificates in a directory whose user provides them. */
-    private static void requireAuthority(ManagedEnsemble ensemble, String files) throws OperationException {
-        if (ensemble.inventory().blueprint().companyCa()) {
-            Path root = ensemble.directory().root();
-            throw new OperationException(root + " was created with --company-ca, and issues no certificates. " + files
-                    + ProvisionCommand.command("deploy", root));
-        }
-    }
 
     static String handOut(EnsembleDirectory directory) {
         return "Copy these directories to where they are used, and restart their clients:\n"
@@ -96,50 +73,10 @@ public final class CertsCommand extends ProvisionCommand.Group {
         void execute(ManagedEnsemble ensemble, StepRunner runner)
                 throws OperationException, IOException, InterruptedException {
 
-            Certificates issued = certificates(ensemble);
             Path root = ensemble.directory().root();
-            boolean isCompanyCa = ensemble.inventory().blueprint().companyCa();
-            Set<String> problems = new LinkedHashSet<>(new CompanyCertificates(ensemble.directory()).problems());
-            if (!problems.isEmpty() && !ensemble.inventory().founded()) {
-                throw new OperationException(CompanyCertificates.describe(List.copyOf(problems)));
-            }
-            List<IssuedCertificate> all = new ArrayList<>(issued.serverAuthorities());
-            all.addAll(issued.clientAuthorities());
-            Instant soon = Instant.now()
-                    .plusMillis(Math.min(
-                            TimeUnit.DAYS.toMillis(30),
-                            ensemble.inventory().blueprint().validMillis() / 3));
-            String remedy = all.get(0).expiry().isBefore(soon) ? "certs rotate" : "certs renew";
-            all.addAll(issued.ofClients());
-            LoadedCertificates loaded = new LoadedCertificates(ensemble.directory(), ensemble.network());
-            for (Server server : ensemble.inventory().members()) {
-                all.add(issued.of(server));
-                String outdated = loaded.whyOutdated(server);
-                try {
-                    if (outdated != null) {
-                        problems.add(outdated + ". Run: " + command("deploy", root));
-                    } else {
-                        loaded.outdatedClients(server)
-                                .forEach(client -> problems.add(client + " is connected with an older certificate."));
-                    }
-                } catch (IOException e) {
-                    problems.add(String.valueOf(e.getMessage()));
-                }
-            }
-            all.sort(Comparator.comparing(IssuedCertificate::file));
-            String expiring = all.stream()
-                    .filter(each -> each.expiry().isBefore(soon))
-                    .map(each -> root.relativize(each.file()).toString())
-                    .collect(Collectors.joining(", "));
-            if (!expiring.isEmpty()) {
-                problems.add("Certificates have expired or expire soon: " + expiring + ". "
-                        + (isCompanyCa
-                                ? "Replace these files, give the clients theirs, and run: " + command("deploy", root)
-                                : "Run: " + command(remedy, root)));
-            }
-            if (ensemble.inventory().rotation() != Rotation.NONE) {
-                problems.add("A rotation is unfinished. Run: " + command("certs rotate", root));
-            }
+            CertificateOperations.Status status = CertificateOperations.status(ensemble);
+            List<IssuedCertificate> all = status.certificates();
+            Set<String> problems = status.problems();
             if (isJson) {
                 printJson(root, all, problems);
             } else {
@@ -200,21 +137,8 @@ public final class CertsCommand extends ProvisionCommand.Group {
         void execute(ManagedEnsemble ensemble, StepRunner runner)
                 throws OperationException, IOException, InterruptedException {
 
-            Certificates issued = certificates(ensemble);
-            requireAuthority(ensemble, "Replace the PEM files with new ones that have the same subjects, and run: ");
-            if (issued.lacksOldAuthority() && ensemble.inventory().rotation() != Rotation.SERVERS_ISSUED) {
-                throw new OperationException(
-                        "the servers' certificates come from a lost authority. Give the clients their new files, and run: "
-                                + command(
-                                        "certs rotate --finish",
-                                        ensemble.directory().root()));
-            }
-            transport.applyTo(ensemble.directory());
-            ensemble.refresh();
-            issued.renew();
-            ensemble.distributeCertificates();
-            print("All servers use new certificates, which expire on "
-                    + day(issued.of(ensemble.inventory().members().get(0))) + ".");
+            IssuedCertificate renewed = CertificateOperations.renew(ensemble, transport.change());
+            print("All servers use new certificates, which expire on " + day(renewed) + ".");
             print(handOut(ensemble.directory()));
         }
     }
@@ -247,59 +171,14 @@ public final class CertsCommand extends ProvisionCommand.Group {
         void execute(ManagedEnsemble ensemble, StepRunner runner)
                 throws OperationException, IOException, InterruptedException {
 
-            Certificates issued = certificates(ensemble);
             Path root = ensemble.directory().root();
-            requireAuthority(
-                    ensemble,
-                    "Add the new CA to the files in authority, then replace the key stores, and then remove the old CA."
-                            + " After each step, give the clients their files, and run: ");
-            Rotation stage = ensemble.inventory().rotation();
-            if (finishes
-                    && (stage == Rotation.TRUSTED
-                            || (stage == Rotation.NONE && ensemble.inventory().generation() == 1))) {
-                throw new OperationException(
-                        "the clients have no new certificates yet. First run: " + command("certs rotate", root));
-            } else if (!finishes && stage == Rotation.SERVERS_ISSUED) {
-                throw new OperationException(
-                        "the end of a rotation was interrupted. Run: " + command("certs rotate --finish", root));
-            }
-            transport.applyTo(ensemble.directory());
-            ensemble.refresh();
-            ensemble.distributeCertificates();
-            if (finishes && stage == Rotation.CLIENTS_ISSUED && !isForced) {
-                requireCurrentClients(ensemble);
-            }
-            while (ensemble.inventory().rotation() != (finishes ? Rotation.NONE : Rotation.CLIENTS_ISSUED)) {
-                issued.advanceRotation();
-                report(
-                        switch (ensemble.inventory().rotation()) {
-                            case TRUSTED -> "Adding the new authorities to the servers' trust stores.";
-                            case CLIENTS_ISSUED -> "Issuing the clients' certificates.";
-                            case SERVERS_ISSUED -> "Replacing the servers' certificates.";
-                            case NONE -> "Removing the old authorities from the servers' trust stores.";
-                        });
-                ensemble.distributeCertificates();
-            }
+            CertificateOperations.rotate(ensemble, runner, transport.change(), finishes, isForced);
             if (finishes) {
                 print("The rotation is complete, and the servers keep no connection with an old certificate.");
                 print("If a key was stolen, also give the clients their new ca.pem.");
             } else {
                 print("The servers trust the old and the new authorities.\n" + handOut(ensemble.directory()));
                 print("\nThen run: " + command("certs rotate --finish", root));
-            }
-        }
-
-        private static void requireCurrentClients(ManagedEnsemble ensemble) throws IOException, OperationException {
-            LoadedCertificates loaded = new LoadedCertificates(ensemble.directory(), ensemble.network());
-            Set<String> outdated = new TreeSet<>();
-            for (Server server : ensemble.inventory().members()) {
-                outdated.addAll(loaded.outdatedClients(server));
-            }
-            if (!outdated.isEmpty()) {
-                throw new OperationException(
-                        "these clients are connected with an older certificate, and might not be able to reconnect:\n  "
-                                + String.join("\n  ", outdated)
-                                + "\nGive them their new files and restart them, or add --force.");
             }
         }
     }

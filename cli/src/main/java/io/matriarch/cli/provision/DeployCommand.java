@@ -3,18 +3,27 @@ package io.matriarch.cli.provision;
 import io.matriarch.admin.member.OperationException;
 import io.matriarch.admin.member.StepRunner;
 import io.matriarch.cli.option.TimeSpan;
-import io.matriarch.cli.provision.directory.CompanyCertificates;
-import io.matriarch.cli.provision.directory.EnsembleDirectory;
-import io.matriarch.cli.provision.directory.PrivateFiles;
+import io.matriarch.cli.restore.RestoreCommand;
 import io.matriarch.cli.shell.LineEditor;
+import io.matriarch.provision.directory.CompanyCertificates;
+import io.matriarch.provision.directory.EnsembleDirectory;
+import io.matriarch.provision.directory.PrivateFiles;
+import io.matriarch.provision.ensemble.DeployPlan;
+import io.matriarch.provision.ensemble.Deployment;
+import io.matriarch.provision.ensemble.DirectoryPull;
+import io.matriarch.provision.ensemble.Enforcement;
+import io.matriarch.provision.ensemble.ManagedEnsemble;
 import io.matriarch.wire.text.ShellWords;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -114,7 +123,7 @@ public final class DeployCommand extends DirectoryCommand.Only {
     void execute(ManagedEnsemble ensemble, StepRunner runner)
             throws OperationException, IOException, InterruptedException {
         try {
-            transport.applyTo(ensemble.directory());
+            transport.change().applyTo(ensemble.directory());
             if (!pulls) {
                 new CompanyCertificates(ensemble.directory()).requireForDeploy();
             }
@@ -147,10 +156,13 @@ public final class DeployCommand extends DirectoryCommand.Only {
     private void deploy(ManagedEnsemble ensemble, StepRunner runner)
             throws OperationException, IOException, InterruptedException {
         Deployment deployment = new Deployment(
-                ensemble, runner, new Deployment.Options(isDryRun, overwrites, foundsAgain, backup, returnMillis));
+                ensemble,
+                runner,
+                new Deployment.Options(isDryRun, overwrites, foundsAgain, backup, returnMillis),
+                this::restore);
         DeployPlan plan = deployment.plan();
         plan.lines().forEach(isDryRun && !isJson ? this::print : this::report);
-        if (!plan.updates().isEmpty() && !ensemble.survivesARestart()) {
+        if (!plan.updatedServers().isEmpty() && !ensemble.survivesARestart()) {
             report("Warning: with fewer than three voters, each restart interrupts the service.");
         }
         new CompanyCertificates(ensemble.directory()).problems().forEach(problem -> report("Warning: " + problem));
@@ -171,16 +183,30 @@ public final class DeployCommand extends DirectoryCommand.Only {
     /** Returns whether the whole plan was applied. */
     private boolean apply(Deployment deployment, DeployPlan plan, ManagedEnsemble ensemble, StepRunner runner)
             throws OperationException, IOException, InterruptedException {
-        boolean mayRestart = isConfirmed || plan.updates().isEmpty() || confirm();
+        boolean mayRestart = isConfirmed || plan.updatedServers().isEmpty() || confirm();
         deployment.apply(plan, mayRestart);
         finish(ensemble, runner, plan.start() == DeployPlan.Start.EMPTY);
         if (!mayRestart) {
             report("Not applied: the changes that need a restart of "
-                    + ManagedEnsemble.hostsOf(
-                            plan.updates().stream().map(HostPlan::server).toList())
+                    + ManagedEnsemble.hostsOf(plan.updatedServers())
                     + ". Repeat the command with --yes.");
         }
         return mayRestart;
+    }
+
+    private boolean restore(Path from, Path dataDirectory) {
+        StringWriter output = new StringWriter();
+        PrintWriter writer = new PrintWriter(output, true);
+        int exitCode = new CommandLine(new RestoreCommand())
+                .setOut(writer)
+                .setErr(writer)
+                .execute("--from=" + from, "--at=latest", "--data-dir=" + dataDirectory, "--yes");
+        // The rest of the output has the steps that deploy takes over.
+        output.toString()
+                .lines()
+                .takeWhile(line -> !line.startsWith("Restored the database to") && !line.startsWith("Usage:"))
+                .forEach(this::report);
+        return exitCode == 0;
     }
 
     private boolean confirm() {

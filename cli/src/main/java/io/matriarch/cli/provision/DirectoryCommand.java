@@ -1,13 +1,16 @@
 package io.matriarch.cli.provision;
 
+import static io.matriarch.provision.directory.CommandHints.DEFAULT_DIRECTORY;
+
 import io.matriarch.admin.connection.TimeLimit;
 import io.matriarch.admin.context.Context;
 import io.matriarch.admin.context.Contexts;
 import io.matriarch.admin.member.OperationException;
 import io.matriarch.admin.member.StepRunner;
 import io.matriarch.cli.option.TimeSpan;
-import io.matriarch.cli.provision.directory.App;
-import io.matriarch.cli.provision.directory.EnsembleDirectory;
+import io.matriarch.provision.directory.App;
+import io.matriarch.provision.directory.EnsembleDirectory;
+import io.matriarch.provision.ensemble.ManagedEnsemble;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

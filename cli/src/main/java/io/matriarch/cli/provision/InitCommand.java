@@ -1,15 +1,22 @@
 package io.matriarch.cli.provision;
 
+import static io.matriarch.provision.directory.CommandHints.DEFAULT_DIRECTORY;
+import static io.matriarch.provision.directory.CommandHints.command;
+
 import io.matriarch.admin.connection.TimeLimit;
 import io.matriarch.admin.member.OperationException;
 import io.matriarch.admin.member.StepRunner;
 import io.matriarch.cli.option.TimeSpan;
-import io.matriarch.cli.provision.directory.BackupHost;
-import io.matriarch.cli.provision.directory.Blueprint;
-import io.matriarch.cli.provision.directory.CompanyCertificates;
-import io.matriarch.cli.provision.directory.EnsembleDirectory;
-import io.matriarch.cli.provision.directory.HostNames;
-import io.matriarch.cli.provision.directory.Inventory;
+import io.matriarch.provision.directory.App;
+import io.matriarch.provision.directory.BackupHost;
+import io.matriarch.provision.directory.Blueprint;
+import io.matriarch.provision.directory.CompanyCertificates;
+import io.matriarch.provision.directory.EnsembleDirectory;
+import io.matriarch.provision.directory.HostNames;
+import io.matriarch.provision.directory.Inventory;
+import io.matriarch.provision.ensemble.DirectoryRecovery;
+import io.matriarch.provision.ensemble.ManagedEnsemble;
+import io.matriarch.provision.host.Software;
 import io.matriarch.wire.text.ShellWords;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -174,7 +181,29 @@ public final class InitCommand extends ProvisionCommand {
         StepRunner runner =
                 new StepRunner(TimeLimit.after(Duration.ofMinutes(10).toMillis()), this::report);
         Inventory.Transport transport = ssh == null ? Inventory.Transport.DEFAULT : new Inventory.Transport(ssh, null);
-        new DirectoryRecovery(root, new HostSurvey(transport, prefix, runner), runner, this::print).run(host);
+        new DirectoryRecovery(root, transport, prefix, runner).run(host);
+        try (EnsembleDirectory directory = EnsembleDirectory.openToRead(root)) {
+            printRecovery(directory);
+        }
+    }
+
+    private void printRecovery(EnsembleDirectory directory) {
+        Inventory inventory = directory.inventory();
+        print("Recovered " + root + " from " + ManagedEnsemble.hostsOf(inventory.members())
+                + ". Keep an encrypted copy of it.");
+        for (App app : inventory.apps()) {
+            if (app.revoked()) {
+                print(app.name() + " has a revocation, and got no credentials. If it is in use, run: "
+                        + command("app add " + app.name(), root));
+            } else if (!inventory.blueprint().tls()) {
+                print(app.name() + " keeps its old password. To activate the new one in this directory, run: "
+                        + command("app add " + app.name(), root));
+            }
+        }
+        if (inventory.rotation() != Inventory.Rotation.NONE) {
+            print("\nThe servers trust the lost and the new authorities.\n" + CertsCommand.handOut(directory));
+            print("\nThen run: " + command("certs rotate --finish", root));
+        }
     }
 
     @Override

@@ -2,10 +2,8 @@ package io.matriarch.cli.provision;
 
 import io.matriarch.admin.member.OperationException;
 import io.matriarch.storage.TextFiles;
-import io.matriarch.wire.text.ShellWords;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
-import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
@@ -14,7 +12,7 @@ import picocli.CommandLine.Spec;
 
 /** The output and the exit codes of the commands in this package. Progress goes to standard error, and results to standard output. */
 abstract class ProvisionCommand implements Callable<Integer> {
-    static final Path DEFAULT_DIRECTORY = Path.of("ensemble");
+
     static final String EXIT_CODES =
             "Exit codes: 0 on success, 1 if a step failed or was refused, 2 for invalid arguments.%n";
 
@@ -51,11 +49,6 @@ abstract class ProvisionCommand implements Callable<Integer> {
     final void report(String step) {
         spec.commandLine().getErr().println(step);
         spec.commandLine().getErr().flush();
-    }
-
-    /** Returns a command line that works on the directory {@code root}. */
-    static String command(String words, Path root) {
-        return "matriarch " + words + (root.equals(DEFAULT_DIRECTORY) ? "" : " --dir " + ShellWords.quoted(root));
     }
 
     /** A command that only groups others. */

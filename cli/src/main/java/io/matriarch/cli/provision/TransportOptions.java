@@ -1,9 +1,6 @@
 package io.matriarch.cli.provision;
 
-import io.matriarch.cli.provision.directory.EnsembleDirectory;
-import io.matriarch.cli.provision.directory.Inventory.Transport;
-import java.io.IOException;
-import java.nio.file.Files;
+import io.matriarch.provision.ensemble.TransportChange;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -25,20 +22,7 @@ final class TransportOptions {
                     + " remember it (default: the tarball from which this command runs).")
     private @Nullable Path software;
 
-    /** Stores the options that were specified. */
-    void applyTo(EnsembleDirectory directory) throws IOException {
-        if (software != null
-                && !(Files.isRegularFile(software) && software.toString().matches(".*\\.(deb|tar\\.gz|tgz)"))) {
-            throw new IllegalArgumentException("--package " + software + ": expected an existing .tar.gz or .deb file");
-        } else if (ssh != null && ssh.isBlank()) {
-            throw new IllegalArgumentException("--ssh is empty: expected a command, or 'none'");
-        }
-        Transport stored = directory.inventory().transport();
-        Transport wanted = new Transport(
-                ssh == null ? stored.ssh() : ssh,
-                software == null ? stored.software() : software.toAbsolutePath().toString());
-        if (!wanted.equals(stored)) {
-            directory.save(directory.inventory().with(wanted));
-        }
+    TransportChange change() {
+        return new TransportChange(ssh, software);
     }
 }

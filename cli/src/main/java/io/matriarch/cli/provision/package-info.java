@@ -1,6 +1,6 @@
 /**
- * The commands that create an ensemble and take it through its life: {@code init}, {@code deploy}, {@code app}, {@code certs} and
- * {@code member}. Each compares the wanted state with the hosts and servers, so it can be repeated after an interruption.
+ * The options, prompts and output of {@code init}, {@code deploy}, {@code app}, {@code certs} and {@code member}. The module
+ * {@code provision} does their work.
  *
  * <p>Source: docs/guide/deploy.md, docs/guide/maintenance.md.
  */

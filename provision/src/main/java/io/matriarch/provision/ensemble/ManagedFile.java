@@ -1,0 +1,128 @@
+package io.matriarch.provision.ensemble;
+
+import io.matriarch.core.session.SessionPasswords;
+import io.matriarch.provision.directory.HostFiles;
+import io.matriarch.provision.directory.PrivateFiles;
+import io.matriarch.server.config.Secrets;
+import java.io.IOException;
+import java.io.StringReader;
+import java.util.Map;
+import java.util.Properties;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** A file that a server reads at startup, seen as named values. A change replaces only the lines of its values. */
+enum ManagedFile {
+    /** The static settings. The membership belongs to the server, which rewrites its lines. */
+    SETTINGS(HostFiles.SETTINGS) {
+        @Override
+        Map<String, String> values(String text) throws IOException {
+            Properties properties = new Properties();
+            properties.load(new StringReader(text));
+            Map<String, String> values = new TreeMap<>();
+            properties.stringPropertyNames().stream()
+                    .filter(key -> !key.matches("(server|group|weight)\\.\\d+|dynamicConfigFile|peerType"))
+                    .forEach(key -> values.put(key, properties.getProperty(key).strip()));
+            return values;
+        }
+
+        @Override
+        String with(String text, String key, @Nullable String value) {
+            return without(text, "[ \\t]*" + Pattern.quote(key) + "(?:[ \\t=:](?:.*\\\\\\R)*.*)?")
+                    + (value == null ? "" : PrivateFiles.property(key, value));
+        }
+
+        @Override
+        String shown(String key, String value) {
+            return Secrets.shownProperty("zookeeper." + key, value);
+        }
+    },
+
+    /** /etc/default/matriarch or java.env. Other variables, such as JAVA_HOME, belong to the host. */
+    JVM(HostFiles.JVM_OPTIONS) {
+        @Override
+        Map<String, String> values(String text) {
+            Map<String, String> values = new TreeMap<>();
+            values.put(HEAP, variable(text, "ZK_SERVER_HEAP"));
+            values.put(
+                    OPTIONS,
+                    (variable(text, "SERVER_JVMFLAGS") + " " + variable(text, "JVMFLAGS"))
+                            .strip()
+                            .replaceAll("\\s+", " "));
+            values.values().removeIf(String::isEmpty);
+            return values;
+        }
+
+        @Override
+        String with(String text, String key, @Nullable String value) {
+            boolean isHeap = key.equals(HEAP);
+            return without(text, ASSIGNMENT + (isHeap ? "ZK_SERVER_HEAP" : "(?:SERVER_)?JVMFLAGS") + "=.*")
+                    + (value == null ? "" : (isHeap ? "ZK_SERVER_HEAP" : "SERVER_JVMFLAGS") + "=\"" + value + "\"\n");
+        }
+
+        @Override
+        String shown(String key, String value) {
+            return Secrets.shownProperty(key, value);
+        }
+    },
+
+    SECRETS(HostFiles.SECRETS) {
+        @Override
+        Map<String, String> values(String text) {
+            String secrets = text.lines()
+                    .map(String::strip)
+                    .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+                    .collect(Collectors.joining("\n"));
+            return secrets.isEmpty() ? Map.of() : Map.of(HostFiles.SECRETS, secrets);
+        }
+
+        @Override
+        String with(String text, String key, @Nullable String value) {
+            return value == null ? "" : value + "\n";
+        }
+
+        @Override
+        String shown(String key, String value) {
+            return String.join(",", new SessionPasswords(value.lines().toList()).fingerprints());
+        }
+    };
+
+    static final String HEAP = "heap";
+    static final String OPTIONS = "jvmOptions";
+
+    private static final String ASSIGNMENT = "[ \\t]*(?:export +)?";
+
+    private final String fileName;
+
+    ManagedFile(String fileName) {
+        this.fileName = fileName;
+    }
+
+    /** Returns the name in the ensemble directory. */
+    String fileName() {
+        return fileName;
+    }
+
+    abstract Map<String, String> values(String text) throws IOException;
+
+    /** Returns {@code text} with another value for {@code key}, or without the key if {@code value} is null. */
+    abstract String with(String text, String key, @Nullable String value);
+
+    /** Returns the value for a plan, without secrets. */
+    abstract String shown(String key, String value);
+
+    private static String without(String text, String line) {
+        String rest = text.replaceAll("(?m)^" + line + "(?:\\R|\\z)", "");
+        return rest.isEmpty() || rest.endsWith("\n") ? rest : rest + "\n";
+    }
+
+    private static String variable(String text, String name) {
+        return Pattern.compile("(?m)^" + ASSIGNMENT + name + "=(.*)")
+                .matcher(text)
+                .results()
+                .map(match -> match.group(1).strip().replaceFirst("^([\"'])(.*)\\1$", "$2"))
+                .reduce("", (earlier, later) -> later);
+    }
+}
