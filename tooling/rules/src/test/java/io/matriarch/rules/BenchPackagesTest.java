@@ -31,6 +31,15 @@ class BenchPackagesTest {
     }
 
     @Test
+    void soakScenarios_shareOnlyTheFramework() {
+        slices().matching("io.matriarch.bench.soak.(*)..")
+                .should()
+                .notDependOnEachOther()
+                .ignoreDependency(alwaysTrue(), resideInAnyPackage("..soak.framework"))
+                .check(MainClasses.ALL);
+    }
+
+    @Test
     void statisticsAndTables_useOnlyTheJdkAndCommonsStatistics() {
         ModuleDependenciesTest.mayUse("bench.summary", "org.apache.commons.statistics..");
     }

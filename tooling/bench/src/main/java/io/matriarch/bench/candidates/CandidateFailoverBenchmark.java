@@ -1,6 +1,6 @@
 package io.matriarch.bench.candidates;
 
-import io.matriarch.harness.proxy.TcpProxy;
+import io.matriarch.harness.proxy.ClientProxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -66,7 +66,7 @@ final class CandidateFailoverBenchmark {
         String path = nextPath();
         CompletableFuture<Long> firstLeads = new CompletableFuture<>();
         CompletableFuture<Long> secondLeads = new CompletableFuture<>();
-        try (TcpProxy proxy = new TcpProxy(port)) {
+        try (ClientProxy proxy = ClientProxy.raw(port)) {
             MeasuredCandidate first = library.enter(proxy.connectString(), path, timeoutMillis, firstLeads::complete);
             await(firstLeads);
             MeasuredCandidate second = library.enter(direct(), path, timeoutMillis, secondLeads::complete);

@@ -1,7 +1,7 @@
 package io.matriarch.bench.minority;
 
+import io.matriarch.harness.proxy.ClientProxy;
 import io.matriarch.harness.proxy.StreamInterceptor;
-import io.matriarch.harness.proxy.TcpProxy;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -18,7 +18,7 @@ final class MemberLink implements StreamInterceptor, AutoCloseable {
     private final Bandwidth own = new Bandwidth();
     private final Bandwidth leader;
     private final AtomicLong receivedBytes = new AtomicLong();
-    private final List<TcpProxy> proxies = new ArrayList<>();
+    private final List<ClientProxy> proxies = new ArrayList<>();
 
     /** {@code leader} is the leader's link, which all members share. */
     MemberLink(Bandwidth leader) {
@@ -31,7 +31,7 @@ final class MemberLink implements StreamInterceptor, AutoCloseable {
             if (Integer.parseInt(server.group(1)) == ownSid) {
                 return server.group();
             }
-            TcpProxy proxy = new TcpProxy(Integer.parseInt(server.group(2)), () -> this);
+            ClientProxy proxy = ClientProxy.raw(Integer.parseInt(server.group(2)), () -> this);
             proxies.add(proxy);
             return "server." + server.group(1) + "=" + proxy.connectString();
         });
@@ -42,7 +42,7 @@ final class MemberLink implements StreamInterceptor, AutoCloseable {
     }
 
     void breakConnections() {
-        proxies.forEach(TcpProxy::breakConnections);
+        proxies.forEach(ClientProxy::breakConnections);
     }
 
     void resetReceivedBytes() {
@@ -75,6 +75,6 @@ final class MemberLink implements StreamInterceptor, AutoCloseable {
 
     @Override
     public void close() {
-        proxies.forEach(TcpProxy::close);
+        proxies.forEach(ClientProxy::close);
     }
 }

@@ -11,8 +11,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -21,8 +19,7 @@ import org.jspecify.annotations.Nullable;
  * <table>
  * <caption>Line protocol</caption>
  * <tr><td>{@code hello NANOS}</td><td>first output: the process's clock</td></tr>
- * <tr><td>{@code leads NAME TOKEN GRANTED NANOS}</td><td>the candidate was leader at NANOS, and writes</td></tr>
- * <tr><td>{@code late TOKEN}</td><td>a former leader writes with its stale token</td></tr>
+ * <tr><td>{@code leads NAME TOKEN GRANTED NANOS}</td><td>the candidate was leader at NANOS</td></tr>
  * <tr><td>{@code ceased NAME GRANTED NANOS REASON}</td><td>the candidate stepped down</td></tr>
  * <tr><td>{@code size BYTES THREADS}</td><td>response to {@code size}: heap after a GC</td></tr>
  * <tr><td>{@code resign}</td><td>command: the leader resigns</td></tr>
@@ -40,8 +37,6 @@ final class CandidateProcess {
     private final int timeoutMillis;
     private final boolean ignoresLeases;
     private final List<Worker> workers = new ArrayList<>();
-    private final ScheduledExecutorService lateWriters =
-            Executors.newSingleThreadScheduledExecutor(CandidateProcess::daemon);
 
     private CandidateProcess(PrintStream out, int timeoutMillis, boolean ignoresLeases) {
         this.out = out;
@@ -57,16 +52,10 @@ final class CandidateProcess {
         for (int i = 1; i <= Integer.parseInt(args[3]); i++) {
             process.workers.add(process.new Worker(args[2] + "/" + i, args[0], args[1]));
         }
-        daemon(process::work).start();
+        Thread.ofPlatform().daemon().name("worker").start(process::work);
         process.obey();
         // The parent process is gone, so a graceful shutdown is unnecessary.
         Runtime.getRuntime().halt(0);
-    }
-
-    private static Thread daemon(Runnable task) {
-        Thread thread = new Thread(task, "worker");
-        thread.setDaemon(true);
-        return thread;
     }
 
     private void say(String line) {
@@ -128,7 +117,6 @@ final class CandidateProcess {
             }
         }
 
-        @SuppressWarnings("FutureReturnValueIgnored")
         private void steppedDown(CandidacyEvent.SteppedDown down) {
             long now = System.nanoTime();
             Held was = held;
@@ -140,8 +128,6 @@ final class CandidateProcess {
                 held = null;
                 say("ceased " + name + " " + was.grantedNanos() + " " + now + " " + down.reason());
             }
-            long token = was.leadership().fencingToken();
-            lateWriters.schedule(() -> say("late " + token), timeoutMillis, TimeUnit.MILLISECONDS);
         }
 
         void workIfLeading() {

@@ -1,10 +1,12 @@
 package io.matriarch.bench.soak;
 
 import io.matriarch.harness.ensemble.Installation;
+import io.matriarch.harness.process.ProcessCommand;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /** The services in {@code examples} that use {@code matriarch sidecar}. */
 public enum ExampleService {
@@ -18,7 +20,7 @@ public enum ExampleService {
     private static final int BUILD_MINUTES = 5;
 
     /** Builds the service in {@code directory}, and throws if its language is not installed. */
-    void prepare(Path directory) throws IOException, InterruptedException {
+    void prepare(Path directory) throws IOException {
         List<String> command = this == GO
                 ? List.of(
                         "go",
@@ -27,15 +29,13 @@ public enum ExampleService {
                         "-o",
                         command(directory).get(0))
                 : List.of(command(directory).get(0), "--version");
-        Path log = directory.resolve("build.log");
-        Process process = new ProcessBuilder(command)
-                .directory(examples().resolve("go").toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile())
-                .start();
-        if (!process.waitFor(BUILD_MINUTES, TimeUnit.MINUTES) || process.exitValue() != 0) {
-            process.destroyForcibly();
-            throw new IOException(String.join(" ", command) + " failed; see " + log);
+        try {
+            ProcessCommand.of(command)
+                    .in(examples().resolve("go"))
+                    .run(Duration.ofMinutes(BUILD_MINUTES))
+                    .checked();
+        } catch (UncheckedIOException | IllegalStateException e) {
+            throw new IOException(e.getMessage(), e);
         }
     }
 

@@ -12,7 +12,7 @@ import java.util.List;
  * @param quietNanos the longest part of the period in which no fault started or ended
  * @param disturbances the number of faults that started or ended in the period
  */
-public record LeaderlessPeriod(
+record LeaderlessPeriod(
         long fromNanos, long untilNanos, String reason, boolean isSameCandidate, long quietNanos, int disturbances) {
     long nanos() {
         return untilNanos - fromNanos;

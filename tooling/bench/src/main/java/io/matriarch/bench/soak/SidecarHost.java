@@ -1,23 +1,23 @@
 package io.matriarch.bench.soak;
 
-import io.matriarch.harness.ensemble.ChildProcesses;
+import io.matriarch.bench.soak.framework.Fault;
+import io.matriarch.bench.soak.framework.SoakProcess;
 import io.matriarch.harness.ensemble.Installation;
 import io.matriarch.harness.ensemble.ProcessSignal;
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import io.matriarch.harness.process.ProcessCommand;
 import java.math.BigDecimal;
+import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** An unmodified {@link ExampleService} and its {@code matriarch sidecar}. Passes the service's output to the {@link LeadershipChecker}. */
+/** An unmodified {@link ExampleService} and its {@code matriarch sidecar}. Passes the service's output to the {@link LeadershipHistory}. */
 final class SidecarHost extends CandidateHost {
     private static final Pattern LINE = Pattern.compile("([0-9.]+) (?:leading with token (\\d+)|not leading)");
 
@@ -26,22 +26,31 @@ final class SidecarHost extends CandidateHost {
 
     private static final long MAX_STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    private final ExampleService example;
-    private final SoakSettings settings;
-    private final LeadershipChecker witness;
-    private @Nullable Process service;
-    private @Nullable Process sidecar;
+    private final String candidate;
+    private final SoakProcess service;
+    private final SoakProcess sidecar;
 
     SidecarHost(
             String name,
             ExampleService example,
             SoakSettings settings,
             List<Integer> ports,
-            LeadershipChecker witness) {
-        super(name, ports);
-        this.example = example;
-        this.settings = settings;
-        this.witness = witness;
+            LeadershipHistory history) {
+        super(name, ports, history);
+        Path directory = settings.run().directory();
+        String socket = directory.resolve(name + ".sock").toString();
+        candidate = prefix() + example;
+        service = new SoakProcess(
+                name, ProcessCommand.of(example.command(directory)).arguments(socket, Soak.PATH), directory);
+        sidecar = new SoakProcess(
+                name + "-sidecar",
+                ProcessCommand.of(
+                        Installation.launcher().toString(),
+                        "sidecar",
+                        "--servers=" + connectString(),
+                        "--listen=" + socket,
+                        "--session-timeout=" + settings.timeoutMillis() + "ms"),
+                directory);
     }
 
     private static long wallOffsetNanos() {
@@ -50,156 +59,102 @@ final class SidecarHost extends CandidateHost {
     }
 
     @Override
+    SoakProcess process() {
+        return service;
+    }
+
+    @Override
     void start() {
-        String socket = settings.directory().resolve(name() + ".sock").toString();
-        if (sidecar == null || !sidecar.isAlive()) {
-            sidecar = launch(List.of(
-                    Installation.launcher().toString(),
-                    "sidecar",
-                    "--servers=" + connectString(),
-                    "--listen=" + socket,
-                    "--session-timeout=" + settings.timeoutMillis() + "ms"));
-        }
-        if (service == null || !service.isAlive()) {
-            List<String> command = new ArrayList<>(example.command(settings.directory()));
-            command.addAll(List.of(socket, Soak.PATH));
-            Process started = launch(command);
-            service = started;
-            Thread reader = new Thread(() -> read(started), "reads " + name());
-            reader.setDaemon(true);
-            reader.start();
-        }
+        sidecar.start();
+        service.start(new OutputParser());
     }
 
-    private Process launch(List<String> command) {
-        try {
-            Process started = new ProcessBuilder(command)
-                    .redirectError(ProcessBuilder.Redirect.appendTo(
-                            settings.directory().resolve(name() + ".log").toFile()))
-                    .start();
-            ChildProcesses.started(started);
-            return started;
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot start " + name(), e);
-        }
-    }
-
-    private static void end(@Nullable Process process, boolean isKilled) {
-        if (process != null) {
-            // The handle keeps the output open, whose last lines are evidence.
-            boolean _ = isKilled
-                    ? process.toHandle().destroyForcibly()
-                    : process.toHandle().destroy();
-            process.onExit().join();
-            ChildProcesses.ended(process);
+    @Override
+    void inject(Fault fault) {
+        switch (fault) {
+            case KILL_SIDECAR -> killSidecar();
+            case STOP_SIDECAR -> sidecar.terminate();
+            case FREEZE_SIDECAR -> sidecar.signal(ProcessSignal.STOP);
+            default -> super.inject(fault);
         }
     }
 
     @Override
-    void kill() {
-        long at = System.nanoTime();
-        end(service, true);
-        witness.killed(prefix(), at);
+    void heal(Fault fault) {
+        switch (fault) {
+            case KILL_SIDECAR, STOP_SIDECAR -> {
+                killSidecar(); // if it is still stopping, as a supervisor would
+                start();
+            }
+            case FREEZE_SIDECAR -> sidecar.signal(ProcessSignal.CONT);
+            default -> super.heal(fault);
+        }
     }
 
-    void killSidecar() {
-        end(sidecar, true);
+    private void killSidecar() {
+        sidecar.kill();
         breakConnections();
-    }
-
-    /** Sends SIGTERM. The sidecar exits by itself. */
-    void stopSidecar() {
-        if (sidecar != null) {
-            sidecar.toHandle().destroy();
-        }
-    }
-
-    /** Kills a sidecar that is still stopping, as a supervisor would, and starts a new one. */
-    void restartSidecar() {
-        killSidecar();
-        start();
-    }
-
-    @Override
-    void pause() {
-        signal(service, ProcessSignal.STOP);
-    }
-
-    void pauseSidecar() {
-        signal(sidecar, ProcessSignal.STOP);
-    }
-
-    @Override
-    void resume() {
-        signal(service, ProcessSignal.CONT);
-        signal(sidecar, ProcessSignal.CONT);
-    }
-
-    private static void signal(@Nullable Process process, ProcessSignal signal) {
-        if (process != null && process.isAlive()) {
-            signal.sendTo(process.pid());
-        }
     }
 
     /** A service resigns by exiting. */
     @Override
     void resign() {
-        if (witness.leader().filter(this::has).isPresent()) {
-            long at = System.nanoTime();
-            end(service, false);
-            witness.ended(prefix(), at, LeadershipPeriod.RESIGNED);
+        if (history.leader().filter(this::has).isPresent()) {
+            long atNanos = System.nanoTime();
+            service.stop();
+            history.ended(prefix(), atNanos, LeadershipPeriod.RESIGNED);
             start();
         }
     }
 
     @Override
     Size size() {
-        List<Long> pids = sidecar == null ? List.of() : List.of(sidecar.pid());
         return new Size(
-                -1, Footprint.of(pids).map(Footprint::threads).orElse(0L).intValue());
+                -1,
+                Footprint.of(List.of(sidecar.pid()))
+                        .map(Footprint::threads)
+                        .orElse(0L)
+                        .intValue());
     }
 
     @Override
     Optional<Integer> exitCode() {
-        return Stream.of(service, sidecar)
-                .filter(process -> process != null && !process.isAlive())
-                .findFirst()
-                .map(Process::exitValue);
+        return service.exitCode().or(sidecar::exitCode);
     }
 
     @Override
-    void killAll() {
-        kill();
-        killSidecar();
+    public void close() {
+        super.close();
+        sidecar.close();
+        if (Math.abs(wallOffsetNanos() - WALL_OFFSET_NANOS) > MAX_STEP_NANOS) {
+            history.cannotJudge("the wall clock was changed");
+        }
     }
 
-    private void read(Process from) {
-        String candidate = prefix() + example;
-        String token = null;
-        long grantedNanos = 0;
-        try (BufferedReader lines = from.inputReader()) {
-            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                Matcher words = LINE.matcher(line);
-                if (!words.matches()) {
-                    witness.cannotJudge(candidate + " printed an unknown line: " + line);
-                    continue;
-                }
-                long atNanos = new BigDecimal(words.group(1)).movePointRight(9).longValue() - WALL_OFFSET_NANOS;
-                if (token != null && !token.equals(words.group(2))) {
-                    witness.ceased(candidate, grantedNanos, atNanos, "its lease ended");
-                    token = null;
-                }
-                if (words.group(2) != null) {
-                    grantedNanos = token == null ? atNanos : grantedNanos;
-                    token = words.group(2);
-                    witness.leads(candidate, Long.parseLong(token), grantedNanos, atNanos);
-                }
+    /** Follows the output of one process of the service. */
+    private final class OutputParser implements Consumer<String> {
+        private @Nullable String token;
+        private long grantedNanos;
+
+        @Override
+        public void accept(String line) {
+            Matcher words = LINE.matcher(line);
+            if (!words.matches()) {
+                history.cannotJudge(candidate + " printed an unknown line: " + line);
+                return;
             }
-        } catch (IOException e) {
-            // The process was killed.
-        }
-        if (Math.abs(wallOffsetNanos() - WALL_OFFSET_NANOS) > MAX_STEP_NANOS) {
-            witness.cannotJudge("the wall clock was changed");
+            long atNanos = new BigDecimal(words.group(1)).movePointRight(9).longValue() - WALL_OFFSET_NANOS;
+            String current = words.group(2);
+            if (!Objects.equals(token, current)) {
+                if (token != null) {
+                    history.ceased(candidate, grantedNanos, atNanos, "its lease ended");
+                }
+                token = current;
+                grantedNanos = atNanos;
+            }
+            if (current != null) {
+                history.leads(candidate, Long.parseLong(current), grantedNanos, atNanos);
+            }
         }
     }
 }

@@ -1,8 +1,11 @@
 package io.matriarch.bench.soak;
 
+import io.matriarch.bench.soak.framework.Checks;
+import io.matriarch.bench.soak.framework.LocalEnsemble;
+import io.matriarch.bench.soak.framework.Operator;
 import io.matriarch.harness.ensemble.EnsembleOptions;
-import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.ServerProcess;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,18 +13,19 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.apache.zookeeper.KeeperException;
 
 /** Runs one soak test: starts servers and candidates, injects faults for the given time, removes them, and reports the result. */
-public final class Soak {
+final class Soak {
     static final String PATH = "/soak/candidates";
 
     private static final long LOOK_AGAIN_MILLIS = 50;
-    private static final long READY_SECONDS = 120;
+    private static final Duration OPERATOR_TIMEOUT = Duration.ofSeconds(30);
 
     private final SoakSettings settings;
     private final Consumer<String> story;
-    private final LeadershipChecker witness = new LeadershipChecker();
-    private final List<CandidateHost> crews = new ArrayList<>();
+    private final LeadershipHistory history = new LeadershipHistory();
+    private final List<CandidateHost> hosts = new ArrayList<>();
     private final long beganNanos = System.nanoTime();
 
     private Soak(SoakSettings settings, Consumer<String> story) {
@@ -35,55 +39,57 @@ public final class Soak {
      * @param story receives one timestamped line per fault event
      * @throws IllegalStateException if the servers do not start or no initial leader is elected
      */
-    public static SoakReport run(SoakSettings settings, Consumer<String> story) throws InterruptedException {
+    static SoakReport run(SoakSettings settings, Consumer<String> story) throws IOException, InterruptedException {
         return new Soak(settings, story).run();
     }
 
-    private SoakReport run() throws InterruptedException {
-        EnsembleOptions options = EnsembleOptions.of(settings.directory(), settings.flavor(), settings.servers())
+    private SoakReport run() throws IOException, InterruptedException {
+        EnsembleOptions options = EnsembleOptions.of(settings.run().directory(), settings.flavor(), settings.servers())
                 .withSetting("tickTime", Integer.toString(settings.tickMillis()))
                 .withSetting("syncLimit", Integer.toString(SoakSettings.SYNC_LIMIT))
                 .withApacheLogLevel("WARN");
-        try (EnsembleProcess ensemble = EnsembleProcess.start(options);
-                CandidateCount line = new CandidateCount(ensemble.connectString())) {
+        try (LocalEnsemble ensemble = new LocalEnsemble(options, settings.faults());
+                Operator operator = new Operator(ensemble.connectString(), OPERATOR_TIMEOUT)) {
+            ensemble.startAll();
             List<Integer> ports = ensemble.servers().stream()
                     .map(server -> server.clientAddress().getPort())
                     .toList();
             try {
-                return soak(ensemble, line, ports);
+                return soak(ensemble, operator, ports);
             } finally {
-                crews.forEach(CandidateHost::close);
+                hosts.forEach(CandidateHost::close);
             }
         }
     }
 
-    private SoakReport soak(EnsembleProcess ensemble, CandidateCount line, List<Integer> ports)
-            throws InterruptedException {
+    private SoakReport soak(LocalEnsemble ensemble, Operator operator, List<Integer> ports)
+            throws IOException, InterruptedException {
         for (int i = 0; i < settings.processes(); i++) {
-            CandidateHost crew = host(i, ports);
-            crews.add(crew);
-            crew.start();
+            CandidateHost host = host(i, ports);
+            hosts.add(host);
+            host.start();
         }
-        if (!isWhole(line, TimeUnit.SECONDS.toNanos(READY_SECONDS))) {
-            throw new IllegalStateException("only " + line.size() + " of " + settings.candidates()
-                    + " candidates joined, or there is no leader; see the logs in " + settings.directory());
+        if (!isWhole(operator, Checks.TIMEOUT.toNanos())) {
+            throw new IllegalStateException("only " + count(operator) + " of " + settings.candidates()
+                    + " candidates joined, or there is no leader; see the logs in "
+                    + settings.run().directory());
         }
         story.accept(settings.candidates() + " candidates joined, and one is the leader");
-        CandidateHost.Size firstSize = crews.get(0).size();
+        CandidateHost.Size firstSize = hosts.get(0).size();
         Optional<Footprint> firstServers = servers(ensemble);
-        SoakFaultInjector faults = new SoakFaultInjector(settings, ensemble, crews, witness, story);
+        SoakFaultInjector faults = new SoakFaultInjector(settings, ensemble, hosts, history, story);
         faults.injectUntil(System.nanoTime() + settings.duration().toNanos());
         story.accept("fault injection stopped");
-        boolean isWhole = isWhole(line, settings.bound().multipliedBy(2).toNanos());
+        boolean isWhole = isWhole(operator, settings.bound().multipliedBy(2).toNanos());
         return new SoakReport(
                 settings,
-                witness,
+                history,
                 faults,
-                List.copyOf(LeaderlessPeriod.between(witness.leaderships(), faults.moments())),
+                List.copyOf(LeaderlessPeriod.between(history.leaderships(), faults.moments())),
                 beganNanos,
                 isWhole,
-                line.size(),
-                CandidateGrowth.measure(firstSize, crews.get(0)::size, Duration.ofSeconds(1)),
+                count(operator),
+                CandidateGrowth.measure(firstSize, hosts.get(0)::size, Duration.ofSeconds(1)),
                 new SoakReport.Growth<>(firstServers, servers(ensemble)));
     }
 
@@ -91,21 +97,30 @@ public final class Soak {
         String name = "p" + (index + 1);
         List<ExampleService> services = settings.services();
         if (!services.isEmpty()) {
-            return new SidecarHost(name, services.get(index % services.size()), settings, ports, witness);
+            return new SidecarHost(name, services.get(index % services.size()), settings, ports, history);
         }
         int share = settings.candidates() * (index + 1) / settings.processes()
                 - settings.candidates() * index / settings.processes();
-        return new CandidateProcessHandle(name, share, settings, ports, witness);
+        return new LibraryHost(name, share, settings, ports, history);
     }
 
-    private static Optional<Footprint> servers(EnsembleProcess ensemble) {
+    private static Optional<Footprint> servers(LocalEnsemble ensemble) {
         return Footprint.of(ensemble.servers().stream().map(ServerProcess::pid).toList());
     }
 
+    /** Returns the number of candidates, or -1 if the request fails. */
+    private static int count(Operator operator) throws InterruptedException {
+        try {
+            return operator.children(PATH).size();
+        } catch (KeeperException e) {
+            return -1;
+        }
+    }
+
     /** Waits until all candidates have joined and one is the leader. Returns false on timeout. */
-    private boolean isWhole(CandidateCount line, long timeoutNanos) throws InterruptedException {
+    private boolean isWhole(Operator operator, long timeoutNanos) throws InterruptedException {
         long deadline = System.nanoTime() + timeoutNanos;
-        while (line.size() != settings.candidates() || witness.leader().isEmpty()) {
+        while (count(operator) != settings.candidates() || history.leader().isEmpty()) {
             if (System.nanoTime() - deadline >= 0) {
                 return false;
             }

@@ -1,39 +1,33 @@
 package io.matriarch.bench.soak;
 
 import io.matriarch.bench.soak.endurance.EnduranceCommand;
+import io.matriarch.bench.soak.framework.LocalScenario;
+import io.matriarch.bench.soak.framework.Scenario;
+import io.matriarch.bench.soak.framework.ScenarioReport;
+import io.matriarch.bench.soak.framework.SoakRun;
 import io.matriarch.bench.soak.recipes.RecipesCommand;
 import io.matriarch.cli.option.ArgumentEncoding;
 import io.matriarch.cli.option.ParserSettings;
 import io.matriarch.cli.option.TimeSpan;
-import io.matriarch.harness.ensemble.Flavor;
-import io.matriarch.harness.ensemble.Installation;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ThreadLocalRandom;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /**
  * {@code matriarch soak}: runs candidate processes against real servers, injects faults into both, and checks that there are never two
- * leaders. Exits with 0 if all checks pass, 1 if one fails, and 2 for invalid options.
+ * leaders.
  */
 @Command(
         name = "soak",
         mixinStandardHelpOptions = true,
         subcommands = {EnduranceCommand.class, RecipesCommand.class},
-        description = "Randomly kills, pauses and partitions servers and candidates, and checks for two leaders.",
+        description = {
+            "Randomly kills, pauses and partitions servers and candidates, and checks for two leaders.",
+            Scenario.EXIT_CODES
+        },
         footer = {
             "",
             "Examples:",
@@ -43,9 +37,7 @@ import picocli.CommandLine.Spec;
             "  matriarch soak --for 10m --examples python,go,node --processes 6",
             "  matriarch soak recipes"
         })
-public final class SoakCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
+public final class SoakCommand extends LocalScenario {
 
     @Option(
             names = "--for",
@@ -54,9 +46,6 @@ public final class SoakCommand implements Callable<Integer> {
             converter = TimeSpan.class,
             description = "How long to inject faults, such as 90s or 10m (default 10m).")
     private long durationMillis;
-
-    @Option(names = "--seed", paramLabel = "N", description = "Random seed (default: chosen and printed).")
-    private @Nullable Long seed;
 
     @Option(
             names = "--candidates",
@@ -71,20 +60,6 @@ public final class SoakCommand implements Callable<Integer> {
             defaultValue = "10",
             description = "Number of candidate processes, at least 2 (default 10).")
     private int processes;
-
-    @Option(
-            names = "--servers",
-            paramLabel = "N",
-            defaultValue = "3",
-            description = "Ensemble size, 1 to 9 (default 3).")
-    private int servers;
-
-    @Option(
-            names = {"--flavor", "--flavour"},
-            paramLabel = "NAME",
-            defaultValue = "matriarch",
-            description = "Server implementation: matriarch or apache (default matriarch).")
-    private Flavor flavor;
 
     @Option(
             names = "--session-timeout",
@@ -103,13 +78,6 @@ public final class SoakCommand implements Callable<Integer> {
     private int tickMillis;
 
     @Option(
-            names = "--faults",
-            paramLabel = "KIND",
-            split = ",",
-            description = "Inject only these faults: ${COMPLETION-CANDIDATES}.")
-    private @Nullable Set<FaultKind> kinds;
-
-    @Option(
             names = "--examples",
             paramLabel = "LANGUAGE",
             split = ",",
@@ -119,12 +87,6 @@ public final class SoakCommand implements Callable<Integer> {
 
     @Option(names = "--story", description = "Print each fault when it starts and when it ends.")
     private boolean isStoryWanted;
-
-    @Option(
-            names = "--data-dir",
-            paramLabel = "DIR",
-            description = "Directory for server data and all logs. Default: a temporary directory.")
-    private @Nullable Path directory;
 
     @Option(
             names = "--ignore-leases",
@@ -148,67 +110,35 @@ public final class SoakCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws IOException, InterruptedException {
+    protected void validate() {
         require(servers >= 1 && servers <= 9, "--servers must be from 1 to 9");
-        if (services.isEmpty()) {
+        if (!services.isEmpty()) {
             require(
-                    kinds == null || kinds.stream().noneMatch(FaultKind::needsSidecar),
-                    "Sidecar faults require --examples");
-        } else {
-            require(
-                    !spec.commandLine().getParseResult().hasMatchedOption("--candidates"),
+                    !command().getParseResult().hasMatchedOption("--candidates"),
                     "--examples has one candidate for each process: use --processes");
             candidates = processes;
         }
         require(processes >= 2 && processes <= candidates, "--processes must be 2 or more, and at most --candidates");
         require(candidates <= 10_000, "--candidates must be at most 10000");
         require(tickMillis >= 1 && timeoutMillis >= 2L * tickMillis, "--session-timeout must be two ticks or more");
-        require(
-                Installation.offers(flavor),
-                "Cannot start " + flavor.label() + " servers: run this command in a built checkout of Matriarch");
-        PrintWriter out = spec.commandLine().getOut();
-        PrintWriter err = spec.commandLine().getErr();
-        if (flavor == Flavor.MATRIARCH) {
-            Installation.prepare(err::println);
-        }
-        SoakSettings settings = settings();
+        selectFaults(SoakFaultInjector.supported(!services.isEmpty()));
+    }
+
+    @Override
+    protected ScenarioReport run(SoakRun run) throws IOException, InterruptedException {
+        prepare(candidates + " candidates in " + processes + " processes, tick " + tickMillis + " ms, session timeout "
+                + timeoutMillis + " ms, faults for " + TimeSpan.format(durationMillis));
         for (ExampleService service : services) {
             try {
-                service.prepare(settings.directory());
+                service.prepare(run.directory());
             } catch (IOException e) {
                 require(false, "Cannot run the example " + service + ": " + e.getMessage() + ". Install its language.");
             }
         }
-        out.printf(
-                "seed %d, %s: %d candidates in %d processes on %d servers of %s, tick %d ms, session timeout %d ms; files in %s%n",
-                settings.seed(),
-                TimeSpan.format(durationMillis),
-                candidates,
-                processes,
-                servers,
-                flavor.label(),
-                tickMillis,
-                timeoutMillis,
-                settings.directory());
-        out.flush();
-        SoakReport report = Soak.run(settings, line -> {
-            if (isStoryWanted) {
-                err.println(line);
-                err.flush();
-            }
-        });
-        out.print(report.text());
-        out.flush();
-        return report.isPassed() ? 0 : 1;
-    }
-
-    private SoakSettings settings() throws IOException {
-        Path chosen = directory == null ? Files.createTempDirectory("matriarch-soak-") : directory;
-        Files.createDirectories(chosen);
-        return new SoakSettings(
+        SoakSettings settings = new SoakSettings(
+                run,
                 Duration.ofMillis(durationMillis),
-                seed == null ? ThreadLocalRandom.current().nextInt(1_000_000) : seed,
-                kinds == null ? EnumSet.allOf(FaultKind.class) : kinds,
+                faults,
                 flavor,
                 servers,
                 candidates,
@@ -216,13 +146,7 @@ public final class SoakCommand implements Callable<Integer> {
                 tickMillis,
                 timeoutMillis,
                 ignoresLeases,
-                services,
-                chosen.toAbsolutePath());
-    }
-
-    private void require(boolean condition, String message) {
-        if (!condition) {
-            throw new ParameterException(spec.commandLine(), message);
-        }
+                services);
+        return Soak.run(settings, isStoryWanted ? command().getErr()::println : _ -> {});
     }
 }

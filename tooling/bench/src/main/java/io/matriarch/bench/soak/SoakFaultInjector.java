@@ -1,17 +1,18 @@
 package io.matriarch.bench.soak;
 
-import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.bench.soak.framework.Fault;
+import io.matriarch.bench.soak.framework.LocalEnsemble;
 import io.matriarch.harness.ensemble.ServerProcess;
+import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Random;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -26,40 +27,69 @@ final class SoakFaultInjector {
     private static final int SHORTEST_FAULT_MILLIS = 100;
     private static final int SERVER_FAULT_MILLIS = 4000;
 
-    private record Healing(long atNanos, String what, Object struck, Runnable healing) {}
+    /** The faults of this scenario, with their relative frequencies. */
+    private static final Map<Fault, Integer> WEIGHTS = Map.ofEntries(
+            Map.entry(Fault.KILL_FOLLOWER, 1),
+            Map.entry(Fault.KILL_LEADER, 2),
+            Map.entry(Fault.FREEZE_FOLLOWER, 1),
+            Map.entry(Fault.FREEZE_LEADER, 2),
+            Map.entry(Fault.FREEZE_ALL, 1),
+            Map.entry(Fault.KILL_CLIENT, 4),
+            Map.entry(Fault.FREEZE_CLIENT, 5),
+            Map.entry(Fault.ISOLATE_CLIENT, 4),
+            Map.entry(Fault.DISCONNECT_CLIENT, 2),
+            Map.entry(Fault.RESIGN, 3),
+            Map.entry(Fault.KILL_SIDECAR, 3),
+            Map.entry(Fault.STOP_SIDECAR, 3),
+            Map.entry(Fault.FREEZE_SIDECAR, 3));
+
+    private interface Step {
+        void run() throws IOException;
+    }
+
+    /** The end of an active fault. The victim is a host, or the ensemble. */
+    private record Healing(long atNanos, String what, Object victim, Step step) {}
 
     private final SoakSettings settings;
     private final Random random;
-    private final EnsembleProcess ensemble;
-    private final List<CandidateHost> crews;
-    private final LeadershipChecker witness;
+    private final LocalEnsemble ensemble;
+    private final List<CandidateHost> hosts;
+    private final LeadershipHistory history;
     private final Consumer<String> story;
-    private final Set<Object> ill = new HashSet<>();
+
     private final PriorityQueue<Healing> healings = new PriorityQueue<>(Comparator.comparingLong(Healing::atNanos));
-    private final Map<FaultKind, Integer> counts = new EnumMap<>(FaultKind.class);
+    private final Map<Fault, Integer> counts = new EnumMap<>(Fault.class);
     private final List<Long> moments = new ArrayList<>();
     private final List<String> ended = new ArrayList<>();
 
     /**
      * Creates the injector.
-     * @param crews the candidate processes; the first is never killed
+     * @param hosts the candidate processes; the first is never killed
      */
     SoakFaultInjector(
             SoakSettings settings,
-            EnsembleProcess ensemble,
-            List<CandidateHost> crews,
-            LeadershipChecker witness,
+            LocalEnsemble ensemble,
+            List<CandidateHost> hosts,
+            LeadershipHistory history,
             Consumer<String> story) {
         this.settings = settings;
-        this.random = new Random(settings.seed());
+        this.random = settings.run().random("faults");
         this.ensemble = ensemble;
-        this.crews = crews;
-        this.witness = witness;
+        this.hosts = hosts;
+        this.history = history;
         this.story = story;
     }
 
+    /** Returns the faults that this scenario can inject. */
+    static List<Fault> supported(boolean hasSidecars) {
+        return WEIGHTS.keySet().stream()
+                .filter(fault -> hasSidecars || fault.target() != Fault.Target.SIDECAR)
+                .sorted()
+                .toList();
+    }
+
     /** Returns the number of injected faults by kind. */
-    Map<FaultKind, Integer> counts() {
+    Map<Fault, Integer> counts() {
         return counts;
     }
 
@@ -74,7 +104,7 @@ final class SoakFaultInjector {
     }
 
     /** Injects and removes faults until {@code endNanos}, and then removes the remaining ones. */
-    void injectUntil(long endNanos) throws InterruptedException {
+    void injectUntil(long endNanos) throws IOException, InterruptedException {
         long next = System.nanoTime();
         while (System.nanoTime() - endNanos < 0) {
             Healing healing = healings.peek();
@@ -112,35 +142,20 @@ final class SoakFaultInjector {
         }
     }
 
-    // --- one fault ---------------------------------------------------------------------------------------------------
-
-    private void strike() {
-        FaultKind kind = draw();
-        lookForEnded();
-        switch (kind) {
-            case SERVER_KILLED, SERVER_PAUSED -> strikeServer(kind);
-            case QUORUM_PAUSED -> pauseServers();
-            case RESIGNED -> {
-                begins(kind, "the current leader");
-                crews.stream().filter(crew -> !ill.contains(crew)).forEach(CandidateHost::resign);
-            }
-            default -> strikeCrew(kind);
-        }
-    }
-
-    private FaultKind draw() {
-        List<FaultKind> kinds = settings.kinds().stream()
-                .filter(kind -> !kind.needsSidecar() || !settings.services().isEmpty())
-                .sorted()
+    private void strike() throws IOException {
+        List<Fault> weighted = settings.faults().stream()
+                .flatMap(fault -> Collections.nCopies(WEIGHTS.getOrDefault(fault, 1), fault).stream())
                 .toList();
-        int left = random.nextInt(kinds.stream().mapToInt(FaultKind::weight).sum());
-        for (FaultKind kind : kinds) {
-            left -= kind.weight();
-            if (left < 0) {
-                return kind;
-            }
+        Fault fault = weighted.get(random.nextInt(weighted.size()));
+        lookForEnded();
+        if (fault == Fault.RESIGN) {
+            begins(fault, "the current leader");
+            hosts.stream().filter(this::isHealthy).forEach(host -> host.inject(fault));
+        } else if (fault.target() == Fault.Target.CLIENT || fault.target() == Fault.Target.SIDECAR) {
+            strikeHost(fault);
+        } else {
+            strikeServers(fault);
         }
-        throw new IllegalStateException();
     }
 
     private void lookForEnded() {
@@ -152,122 +167,67 @@ final class SoakFaultInjector {
                 server.start();
             }
         }
-        for (CandidateHost crew : crews) {
-            Optional<Integer> exitCode = crew.exitCode();
-            if (!ill.contains(crew) && exitCode.isPresent()) {
-                String how = crew + " exited unexpectedly with exit code " + exitCode.get();
+        for (CandidateHost host : hosts) {
+            Optional<Integer> exitCode = host.exitCode();
+            if (isHealthy(host) && exitCode.isPresent()) {
+                String how = host + " exited unexpectedly with exit code " + exitCode.get();
                 story.accept(how + "; restarting it");
-                ended.add(how + "; see its log in " + settings.directory());
+                ended.add(how + "; see its log in " + settings.run().directory());
                 moments.add(System.nanoTime());
-                crew.start();
+                host.start();
             }
         }
     }
 
-    private boolean areServersWell() {
-        return ensemble.servers().stream().noneMatch(ill::contains);
+    private boolean isHealthy(Object victim) {
+        return healings.stream().noneMatch(healing -> healing.victim().equals(victim));
     }
 
-    private void strikeServer(FaultKind kind) {
-        List<ServerProcess> servers = ensemble.servers();
-        ServerProcess drawn = servers.get(random.nextInt(servers.size()));
-        boolean isLeaderWanted = random.nextBoolean();
-        int millis = between(SHORTEST_FAULT_MILLIS, SERVER_FAULT_MILLIS);
-        if (!areServersWell()) {
-            return;
-        }
-        ServerProcess server = isLeaderWanted
-                ? servers.stream()
-                        .filter(s ->
-                                s.status().filter(status -> status.isLeader()).isPresent())
-                        .findFirst()
-                        .orElse(drawn)
-                : drawn;
-        begins(kind, server.toString());
-        if (kind == FaultKind.SERVER_KILLED) {
-            server.kill();
-            later(millis, "starts " + server, server, server::start);
-        } else {
-            server.pause();
-            later(millis, "resumes " + server, server, () -> resume(server));
+    private void strikeServers(Fault fault) throws IOException {
+        int millis = between(
+                SHORTEST_FAULT_MILLIS, fault.strikesMinority() ? SERVER_FAULT_MILLIS : settings.timeoutMillis());
+        // The choices are drawn in any case, so that the seed fixes the later ones.
+        Random choice = new Random(random.nextLong());
+        if (isHealthy(ensemble)) {
+            List<Integer> all = ensemble.chooseVictims(fault, choice);
+            List<Integer> victims = fault.strikesMinority() ? all.subList(0, 1) : all;
+            begins(fault, "servers " + victims);
+            ensemble.inject(fault, victims);
+            later(millis, fault + " ends: servers " + victims, ensemble, () -> ensemble.heal(fault, victims));
         }
     }
 
-    private static void resume(ServerProcess server) {
-        if (server.isAlive()) {
-            server.resume();
-        }
-    }
-
-    private void pauseServers() {
-        int millis = between(SHORTEST_FAULT_MILLIS, settings.timeoutMillis());
-        if (areServersWell()) {
-            begins(FaultKind.QUORUM_PAUSED, ensemble.servers().size() + " servers");
-            for (ServerProcess server : ensemble.servers()) {
-                server.pause();
-                later(millis, "resumes " + server, server, () -> resume(server));
-            }
-        }
-    }
-
-    private void strikeCrew(FaultKind kind) {
-        CandidateHost drawn = crews.get(random.nextInt(crews.size()));
+    private void strikeHost(Fault fault) {
+        CandidateHost drawn = hosts.get(random.nextInt(hosts.size()));
         boolean isLeaderWanted = random.nextInt(3) > 0;
         int millis = between(SHORTEST_FAULT_MILLIS, settings.timeoutMillis() * 5 / 2);
-        String leader = witness.leader().orElse("");
-        CandidateHost crew = isLeaderWanted
-                ? crews.stream().filter(c -> c.has(leader)).findFirst().orElse(drawn)
+        String leader = history.leader().orElse("");
+        CandidateHost host = isLeaderWanted
+                ? hosts.stream().filter(each -> each.has(leader)).findFirst().orElse(drawn)
                 : drawn;
-        if (ill.contains(crew) || (kind.endsProcess() && crew == crews.get(0))) {
+        boolean endsProcess = fault.action() == Fault.Action.KILL || fault.action() == Fault.Action.STOP;
+        if (!isHealthy(host) || (endsProcess && hosts.indexOf(host) == 0)) {
             return;
         }
-        begins(kind, crew.name());
-        switch (kind) {
-            case CANDIDATES_KILLED -> {
-                crew.kill();
-                later(millis, "starts " + crew, crew, crew::start);
-            }
-            case CANDIDATES_PAUSED -> {
-                crew.pause();
-                later(millis, "resumes " + crew, crew, crew::resume);
-            }
-            case CANDIDATES_SILENCED -> {
-                crew.silence();
-                later(millis, "reconnects " + crew, crew, crew::heal);
-            }
-            case CONNECTIONS_BROKEN -> crew.breakConnections();
-            default -> strikeSidecar(kind, (SidecarHost) crew, millis);
+        begins(fault, host.toString());
+        host.inject(fault);
+        if (fault != Fault.DISCONNECT_CLIENT) {
+            later(millis, fault + " ends: " + host, host, () -> host.heal(fault));
         }
     }
 
-    private void strikeSidecar(FaultKind kind, SidecarHost host, int millis) {
-        if (kind == FaultKind.SIDECAR_PAUSED) {
-            host.pauseSidecar();
-            later(millis, "resumes the sidecar of " + host, host, host::resume);
-            return;
-        }
-        if (kind == FaultKind.SIDECAR_KILLED) {
-            host.killSidecar();
-        } else {
-            host.stopSidecar();
-        }
-        later(millis, "starts the sidecar of " + host, host, host::restartSidecar);
-    }
-
-    private void begins(FaultKind kind, String whom) {
-        counts.merge(kind, 1, Integer::sum);
+    private void begins(Fault fault, String victim) {
+        counts.merge(fault, 1, Integer::sum);
         moments.add(System.nanoTime());
-        story.accept(kind.label() + ": " + whom);
+        story.accept(fault + ": " + victim);
     }
 
-    private void later(int millis, String what, Object struck, Runnable healing) {
-        ill.add(struck);
-        healings.add(new Healing(System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis), what, struck, healing));
+    private void later(int millis, String what, Object victim, Step step) {
+        healings.add(new Healing(System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis), what, victim, step));
     }
 
-    private void heal(Healing healing) {
-        healing.healing().run();
-        ill.remove(healing.struck());
+    private void heal(Healing healing) throws IOException {
+        healing.step().run();
         moments.add(System.nanoTime());
         story.accept(healing.what());
     }

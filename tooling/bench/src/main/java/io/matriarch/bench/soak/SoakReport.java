@@ -1,5 +1,7 @@
 package io.matriarch.bench.soak;
 
+import io.matriarch.bench.soak.framework.ScenarioReport;
+import io.matriarch.bench.soak.framework.Verdict;
 import io.matriarch.bench.summary.Statistics;
 import io.matriarch.bench.summary.Table;
 import java.util.ArrayList;
@@ -19,16 +21,17 @@ import java.util.TreeMap;
  * @param process the resource usage of the candidate process that is never killed, at the start and at the end
  * @param servers the total resource usage of the servers, at the start and at the end
  */
-public record SoakReport(
+record SoakReport(
         SoakSettings settings,
-        LeadershipChecker checker,
+        LeadershipHistory history,
         SoakFaultInjector faults,
         List<LeaderlessPeriod> leaderlessPeriods,
         long startNanos,
         boolean hasRecovered,
         int candidateCount,
         CandidateGrowth process,
-        Growth<Optional<Footprint>> servers) {
+        Growth<Optional<Footprint>> servers)
+        implements ScenarioReport {
     /** The allowed growth in threads per process, for bounded pools that create their threads on demand. */
     static final int MORE_THREADS = 12;
 
@@ -39,14 +42,14 @@ public record SoakReport(
     /** A measurement at the start and at the end of the test. */
     record Growth<T>(T before, T after) {}
 
-    /** Returns whether all checks passed. */
-    public boolean isPassed() {
-        return failures().isEmpty();
+    @Override
+    public Verdict verdict() {
+        return failures().isEmpty() ? Verdict.PASSED : Verdict.FAILED;
     }
 
     /** Returns one message per failed check. */
     public List<String> failures() {
-        List<String> failures = new ArrayList<>(checker.violations());
+        List<String> failures = new ArrayList<>(history.violations());
         failures.addAll(faults.ended());
         long bound = settings.bound().toNanos();
         for (LeaderlessPeriod each : leaderlessPeriods) {
@@ -65,7 +68,7 @@ public record SoakReport(
         if (!hasRecovered) {
             failures.add("at the end, " + candidateCount + " of " + settings.candidates()
                     + " candidates were in the queue; leader: "
-                    + checker.leader().orElse("none"));
+                    + history.leader().orElse("none"));
         }
         if (process.isExcessive()) {
             failures.add("possible leak in the candidate process that was never killed: " + sizes());
@@ -95,10 +98,10 @@ public record SoakReport(
                 process.after().heapBytes() / 1e6);
     }
 
-    /** Returns a human-readable summary, which ends with the verdict. */
+    @Override
     public String text() {
         StringBuilder text = new StringBuilder();
-        List<LeadershipPeriod> leaderships = checker.leaderships();
+        List<LeadershipPeriod> leaderships = history.leaderships();
         long changes =
                 leaderlessPeriods.stream().filter(i -> !i.isSameCandidate()).count();
         line(text, "leaderships", "%d, including %d changes to another candidate", leaderships.size(), changes);
@@ -106,19 +109,7 @@ public record SoakReport(
                 text,
                 "violations",
                 "%d (overlapping leaders, or a decreasing fencing token)",
-                checker.violations().size());
-        line(
-                text,
-                "writes",
-                "%d accepted, %d rejected because a later leader wrote first",
-                checker.counter(),
-                checker.overtaken());
-        line(
-                text,
-                "stale writes",
-                "%d of %d rejected; the rest arrived before a later leader wrote",
-                checker.lateRefused(),
-                checker.lateRefused() + checker.lateTaken());
+                history.violations().size());
         line(text, "without leader", "%s", longest());
         gaps().forEach((reason, millis) -> line(
                 text,
@@ -133,7 +124,7 @@ public record SoakReport(
                 .forEach((kind, count) -> kinds.append(kinds.isEmpty() ? "" : ", ")
                         .append(count)
                         .append(' ')
-                        .append(kind.label()));
+                        .append(kind));
         line(text, "faults", "%s", kinds);
         line(text, "candidates", "%s", sizes());
         line(
@@ -145,9 +136,6 @@ public record SoakReport(
                         : servers.before().get() + "; then "
                                 + servers.after().map(Footprint::toString).orElse("?"));
         failures().forEach(failure -> text.append("FAILED: ").append(failure).append('\n'));
-        if (isPassed()) {
-            text.append("passed\n");
-        }
         return text.toString();
     }
 

@@ -1,16 +1,15 @@
 package io.matriarch.bench.soak;
 
+import io.matriarch.bench.soak.framework.Fault;
+import io.matriarch.bench.soak.framework.SoakRun;
 import io.matriarch.harness.ensemble.Flavor;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 
 /**
  * The settings of a soak test.
  * @param duration how long faults are injected
- * @param seed the random seed
- * @param kinds the faults to inject; at least one
+ * @param faults the faults to inject; at least one
  * @param flavor the server implementation
  * @param servers the ensemble size
  * @param candidates the number of candidates, with one session each, spread evenly over the processes
@@ -19,12 +18,11 @@ import java.util.Set;
  * @param timeoutMillis session timeout of all candidates, at least two ticks
  * @param ignoresLeases makes candidates lead for one second after their lease expires, to verify that this is detected
  * @param services the examples that the processes run in turn, each with one candidate and a sidecar; empty for the Java library
- * @param directory the directory for server data and all logs
  */
-public record SoakSettings(
+record SoakSettings(
+        SoakRun run,
         Duration duration,
-        long seed,
-        Set<FaultKind> kinds,
+        List<Fault> faults,
         Flavor flavor,
         int servers,
         int candidates,
@@ -32,8 +30,7 @@ public record SoakSettings(
         int tickMillis,
         int timeoutMillis,
         boolean ignoresLeases,
-        List<ExampleService> services,
-        Path directory) {
+        List<ExampleService> services) {
     static final int SYNC_LIMIT = 5;
 
     /** Time for a running majority to elect a leader and start serving. Exceeds anything measured on a busy machine. */

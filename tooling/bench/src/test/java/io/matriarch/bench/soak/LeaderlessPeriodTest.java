@@ -7,7 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class LeaderlessPeriodTest {
-    private final LeadershipChecker witness = new LeadershipChecker();
+    private final LeadershipHistory history = new LeadershipHistory();
 
     @Test
     void quiet_isTheLongestStretchWithoutAFault() {
@@ -19,9 +19,9 @@ class LeaderlessPeriodTest {
 
     @Test
     void leaderThatSlept_ledUntilItsLastWord_whateverItSaysWhenItWakes() {
-        witness.leads("a/1", 10, 100, 200);
-        witness.ceased("a/1", 100, 900, "nothing was confirmed");
-        witness.leads("b/1", 11, 600, 610);
+        history.leads("a/1", 10, 100, 200);
+        history.ceased("a/1", 100, 900, "nothing was confirmed");
+        history.leads("b/1", 11, 600, 610);
         assertThat(gaps())
                 .extracting(LeaderlessPeriod::fromNanos, LeaderlessPeriod::untilNanos)
                 .containsExactly(tuple(200L, 600L));
@@ -29,9 +29,9 @@ class LeaderlessPeriodTest {
 
     @Test
     void leaderThatResigned_ledUntilItWasNotified() {
-        witness.leads("a/1", 10, 100, 200);
-        witness.ceased("a/1", 100, 205, LeadershipPeriod.RESIGNED);
-        witness.leads("b/1", 11, 220, 230);
+        history.leads("a/1", 10, 100, 200);
+        history.ceased("a/1", 100, 205, LeadershipPeriod.RESIGNED);
+        history.leads("b/1", 11, 220, 230);
         assertThat(gaps())
                 .extracting(LeaderlessPeriod::fromNanos, LeaderlessPeriod::untilNanos)
                 .containsExactly(tuple(205L, 220L));
@@ -39,14 +39,14 @@ class LeaderlessPeriodTest {
 
     @Test
     void leaderThatWasKilled_ledUntilThen() {
-        witness.leads("a/1", 10, 100, 200);
-        witness.killed("a/", 208);
-        witness.leads("a/1", 12, 700, 710);
+        history.leads("a/1", 10, 100, 200);
+        history.killed("a/", 208);
+        history.leads("a/1", 12, 700, 710);
         assertThat(gaps()).extracting(LeaderlessPeriod::fromNanos).containsExactly(208L);
         assertThat(gaps()).extracting(LeaderlessPeriod::isSameCandidate).containsExactly(true);
     }
 
     private List<LeaderlessPeriod> gaps() {
-        return LeaderlessPeriod.between(witness.leaderships(), List.of());
+        return LeaderlessPeriod.between(history.leaderships(), List.of());
     }
 }

@@ -21,6 +21,9 @@ class SoakCommandTest {
         "--flavor apache recipes, put them after it",
         "recipes --session-timeout 4000, at least 5000",
         "recipes --faults outage-2 --recipes multi-lock --instances 6, from 1 to 5",
+        "--faults kill-sidecar, kill-client",
+        "recipes --faults resign, outage-half",
+        "--seed 1 endurance --package none, put them after it",
         "recipes --servers 4, 3 or 5",
         "recipes --minority --faults outage-2, excludes all",
         "recipes --faults outage-3, outage-half"

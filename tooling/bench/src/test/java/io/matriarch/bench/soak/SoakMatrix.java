@@ -2,14 +2,14 @@ package io.matriarch.bench.soak;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.bench.soak.framework.Fault;
+import io.matriarch.bench.soak.framework.SoakRun;
 import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.ensemble.Installation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -29,14 +29,14 @@ class SoakMatrix {
 
     @Test
     void candidatesAndServersStruckForTwentySeconds_neverShowTwoLeaders() throws Exception {
-        SoakReport report = soak(EnumSet.allOf(FaultKind.class), false);
+        SoakReport report = soak(SoakFaultInjector.supported(false), false);
         assertThat(report.failures()).as(report.text()).isEmpty();
     }
 
     @Test
-    void candidatesThatIgnoreTheEndOfTheirLease_areSeenByTheWitness() throws Exception {
-        SoakReport report = soak(EnumSet.of(FaultKind.CANDIDATES_PAUSED, FaultKind.CANDIDATES_SILENCED), true);
-        assertThat(report.failures()).as(report.text()).anyMatch(failure -> failure.startsWith("two leaders"));
+    void candidatesThatIgnoreTheEndOfTheirLease_areDetected() throws Exception {
+        SoakReport report = soak(List.of(Fault.FREEZE_CLIENT, Fault.ISOLATE_CLIENT), true);
+        assertThat(report.failures()).as(report.text()).anyMatch(failure -> failure.startsWith("overlapping leases"));
     }
 
     @Test
@@ -50,9 +50,9 @@ class SoakMatrix {
             }
         }
         SoakSettings settings = new SoakSettings(
+                new SoakRun(7, directory),
                 Duration.ofSeconds(30),
-                7,
-                EnumSet.allOf(FaultKind.class),
+                SoakFaultInjector.supported(true),
                 Flavor.MATRIARCH,
                 3,
                 3,
@@ -60,17 +60,16 @@ class SoakMatrix {
                 500,
                 4000,
                 false,
-                services,
-                directory);
+                services);
         SoakReport report = Soak.run(settings, System.out::println);
         assertThat(report.failures()).as(report.text()).isEmpty();
     }
 
-    private SoakReport soak(Set<FaultKind> kinds, boolean ignoresLeases) throws Exception {
+    private SoakReport soak(List<Fault> faults, boolean ignoresLeases) throws Exception {
         SoakSettings settings = new SoakSettings(
+                new SoakRun(7, directory),
                 Duration.ofSeconds(20),
-                7,
-                kinds,
+                faults,
                 Flavor.MATRIARCH,
                 3,
                 12,
@@ -78,8 +77,7 @@ class SoakMatrix {
                 250,
                 1500,
                 ignoresLeases,
-                List.of(),
-                directory);
+                List.of());
         SoakReport report = Soak.run(settings, System.out::println);
         System.out.println(report.text());
         return report;

@@ -2,6 +2,8 @@ package io.matriarch.bench.soak.endurance;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.matriarch.bench.soak.framework.Checks;
+import io.matriarch.harness.client.RawSession;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
@@ -12,13 +14,10 @@ import java.util.Objects;
 import javax.net.ssl.SSLSocket;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Queries and instructs the servers as the administrator. Uses TLS 1.2, whose cheap resumption suits polling. */
 final class Administrator {
-    private static final ObjectMapper JSON =
-            JsonMapper.builderWithJackson2Defaults().build();
     private static final int SESSION_MILLIS = 30_000;
 
     /**
@@ -35,22 +34,22 @@ final class Administrator {
             int sessions,
             String certificate) {}
 
-    private final Deployment deployment;
+    private final DeployedEnsemble ensemble;
     private TlsClient tls;
 
-    Administrator(Deployment deployment) throws IOException {
-        this.deployment = deployment;
-        tls = new TlsClient(deployment.adminCredentials(), TlsClient.TLS_1_2);
+    Administrator(DeployedEnsemble ensemble) throws IOException {
+        this.ensemble = ensemble;
+        tls = new TlsClient(ensemble.adminCredentials(), TlsClient.TLS_1_2);
     }
 
     void reloadCertificate() throws IOException {
-        tls = new TlsClient(deployment.adminCredentials(), TlsClient.TLS_1_2);
+        tls = new TlsClient(ensemble.adminCredentials(), TlsClient.TLS_1_2);
     }
 
     Status status(int server) throws IOException {
         JsonNode peer;
         try {
-            peer = JSON.readTree(word(server, "peer"));
+            peer = JsonMapper.shared().readTree(word(server, "peer"));
         } catch (JacksonException e) {
             throw new IOException("the response of server " + server + " to 'peer' is not JSON", e);
         }
@@ -80,11 +79,11 @@ final class Administrator {
     }
 
     Status awaitLeader() {
-        return awaitLeader(Deployment.SERVERS);
+        return awaitLeader(DeployedEnsemble.SERVERS);
     }
 
     String word(int server, String word) throws IOException {
-        try (SSLSocket socket = tls.connect(InetAddress.getLoopbackAddress(), deployment.clientAddress(server))) {
+        try (SSLSocket socket = tls.connect(InetAddress.getLoopbackAddress(), ensemble.clientAddress(server))) {
             socket.getOutputStream().write((word + "\n").getBytes(UTF_8));
             return new String(socket.getInputStream().readAllBytes(), UTF_8);
         }
@@ -92,7 +91,7 @@ final class Administrator {
 
     RawSession openSession(int server) throws IOException {
         return RawSession.open(
-                tls.connect(InetAddress.getLoopbackAddress(), deployment.clientAddress(server)), SESSION_MILLIS);
+                tls.connect(InetAddress.getLoopbackAddress(), ensemble.clientAddress(server)), SESSION_MILLIS);
     }
 
     /** Returns the name and labels of each series on a metrics page. */

@@ -1,5 +1,8 @@
 package io.matriarch.bench.soak.endurance;
 
+import io.matriarch.bench.soak.framework.Checks;
+import io.matriarch.harness.client.RawConnection;
+import io.matriarch.harness.client.RawSession;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Id;
@@ -40,15 +43,15 @@ final class ChurnSession {
     private static final int WITH_CHANGE = 4;
     private static final int PERSISTENT_RECURSIVE = 1;
 
-    private final Deployment deployment;
+    private final DeployedEnsemble ensemble;
     private final Events events;
     private final SplittableRandom random;
     private final long number;
     private final String name;
     private final String path;
 
-    ChurnSession(Deployment deployment, Events events, long seed, long number) {
-        this.deployment = deployment;
+    ChurnSession(DeployedEnsemble ensemble, Events events, long seed, long number) {
+        this.ensemble = ensemble;
         this.events = events;
         random = new SplittableRandom(new SplittableRandom(seed).nextLong() + number);
         this.number = number;
@@ -58,7 +61,7 @@ final class ChurnSession {
 
     /** @throws IOException if a fault interrupts the session */
     void run(TlsClient tls) throws IOException {
-        int server = 1 + random.nextInt(Deployment.SERVERS.size());
+        int server = 1 + random.nextInt(DeployedEnsemble.SERVERS.size());
         boolean isAbandoned = number <= FILLING_SESSIONS || isOneIn(ABANDONED);
         boolean isMoved = !isAbandoned && isOneIn(MOVED);
         boolean hasChange = isOneIn(WITH_CHANGE);
@@ -71,10 +74,10 @@ final class ChurnSession {
         // A resumed TLS session has the creation time of the original.
         boolean isFullHandshake = socket.getSession().getCreationTime() >= startMillis;
         try (RawSession session = RawSession.open(socket, isAbandoned ? ABANDONED_TIMEOUT_MILLIS : TIMEOUT_MILLIS)) {
-            session.callAll(requests);
-            Checks.require(!hasChange || session.events() > 0, "the change of %s triggered no watch", path);
+            Requests.callAll(session, requests);
+            Checks.require(!hasChange || session.eventCount() > 0, "the change of %s triggered no watch", path);
             if (isMoved) {
-                move(session, connect(tls, 1 + server % Deployment.SERVERS.size()));
+                move(session, connect(tls, 1 + server % DeployedEnsemble.SERVERS.size()));
             }
         }
         events.count(Events.Kind.SESSIONS);
@@ -89,7 +92,7 @@ final class ChurnSession {
         if (isOneIn(WITH_IDENTITY)) {
             requests.add(new Request.Auth(0, "digest", Bytes.utf8(name + ":password")));
         }
-        requests.add(RawSession.create(path, RawSession.EPHEMERAL, acl("created")));
+        requests.add(Requests.create(path, Requests.EPHEMERAL, acl("created")));
         requests.add(new Request.GetData(path, true));
         requests.add(new Request.GetChildren(path, true, false));
         // This watch never fires, so only the end of the connection removes it.
@@ -101,8 +104,8 @@ final class ChurnSession {
         if (isOneIn(WITH_SUBTREE)) {
             String top = path + "-tree";
             requests.add(new Request.Multi(List.of(
-                    RawSession.create(top, RawSession.PERSISTENT, acl("tree")),
-                    RawSession.create(top + "/child", RawSession.PERSISTENT, Acl.OPEN),
+                    Requests.create(top, Requests.PERSISTENT, acl("tree")),
+                    Requests.create(top + "/child", Requests.PERSISTENT, Acl.OPEN),
                     new Request.Delete(top + "/child", 0),
                     new Request.Delete(top, 0))));
         }
@@ -110,20 +113,22 @@ final class ChurnSession {
     }
 
     private void move(RawSession session, Socket socket) throws IOException {
-        try (RawSession moved = session.resumeOn(socket)) {
+        try (RawSession moved = session.resume(new RawConnection(socket))) {
             List<String> absent = List.of(path + "-absent");
-            moved.callAll(List.of(
-                    new Request.Sync(path),
-                    new Request.SetWatches(
-                            session.lastZxid(), List.of(path), absent, List.of(path), absent, List.of(), true),
-                    new Request.Exists(path, false),
-                    new Request.CloseSession()));
+            Requests.callAll(
+                    moved,
+                    List.of(
+                            new Request.Sync(path),
+                            new Request.SetWatches(
+                                    session.lastZxid(), List.of(path), absent, List.of(path), absent, List.of(), true),
+                            new Request.Exists(path, false),
+                            new Request.CloseSession()));
         }
     }
 
     private SSLSocket connect(TlsClient tls, int server) throws IOException {
         byte[] source = {127, (byte) random.nextInt(1, 255), (byte) random.nextInt(256), (byte) random.nextInt(1, 255)};
-        return tls.connect(InetAddress.getByAddress(source), deployment.clientAddress(server));
+        return tls.connect(InetAddress.getByAddress(source), ensemble.clientAddress(server));
     }
 
     private List<Acl> acl(String suffix) {

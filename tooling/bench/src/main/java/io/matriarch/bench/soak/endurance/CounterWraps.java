@@ -1,13 +1,17 @@
 package io.matriarch.bench.soak.endurance;
 
+import io.matriarch.bench.soak.framework.Checks;
+import io.matriarch.harness.client.RawSession;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Stat;
+import io.matriarch.wire.client.ErrorCode;
+import io.matriarch.wire.client.Reply;
 import io.matriarch.wire.client.Request;
+import io.matriarch.wire.client.Response;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 
 /** Takes each counter of the protocol across its wrap, and verifies the values on both sides. */
 final class CounterWraps {
@@ -17,7 +21,6 @@ final class CounterWraps {
     private static final int MAX_WRITES_TO_ROLLOVER = 4_000;
     private static final int BATCH = 100;
     private static final int STEPS = SeedData.HEADROOM + 2;
-    private static final int NODE_EXISTS = -110;
 
     private final Administrator administrator;
     private final Events events;
@@ -29,7 +32,7 @@ final class CounterWraps {
 
     /** Wraps the xid, and the counters of the cycle's {@link SeedData}. The fleet must have used its znodes. */
     void wrapSeeded(int cycle) throws IOException {
-        try (RawSession session = administrator.openSession(1 + cycle % Deployment.SERVERS.size())) {
+        try (RawSession session = administrator.openSession(1 + cycle % DeployedEnsemble.SERVERS.size())) {
             wrapXid(session);
             wrapVersions(session, SeedData.Znode.OVERFLOW, cycle);
             wrapVersions(session, SeedData.Znode.ZERO, cycle);
@@ -51,7 +54,7 @@ final class CounterWraps {
     /** Writes until the epoch ends. Requires {@link #SHORT_EPOCH_SETTING}. The connection must survive, and there must be no election. */
     void wrapZxid() throws IOException {
         Administrator.Status before = administrator.awaitLeader();
-        try (RawSession session = administrator.openSession(1 + before.leader() % Deployment.SERVERS.size())) {
+        try (RawSession session = administrator.openSession(1 + before.leader() % DeployedEnsemble.SERVERS.size())) {
             List<Request> writes =
                     Collections.nCopies(BATCH, new Request.SetData(ChurnSession.PARENT, Bytes.utf8(""), -1));
             for (int count = 0; session.lastZxid() >> Integer.SIZE <= before.epoch(); count += BATCH) {
@@ -60,7 +63,7 @@ final class CounterWraps {
                         "epoch %d did not end within %d writes",
                         before.epoch(),
                         count);
-                session.callAll(writes);
+                Requests.callAll(session, writes);
             }
             session.call(new Request.CloseSession());
         }
@@ -76,8 +79,8 @@ final class CounterWraps {
     private void wrapXid(RawSession session) throws IOException {
         session.setNextXid(Integer.MAX_VALUE - 1);
         Request write = new Request.SetData(ChurnSession.PARENT, Bytes.utf8(""), -1);
-        List<Integer> xids = session.callAll(Collections.nCopies(4, write)).stream()
-                .map(RawSession.Reply::xid)
+        List<Integer> xids = Requests.callAll(session, Collections.nCopies(4, write)).stream()
+                .map(Reply::xid)
                 .toList();
         Checks.require(xids.equals(List.of(Integer.MAX_VALUE - 1, Integer.MAX_VALUE, 1, 2)), "the xids were %s", xids);
         events.count(Events.Kind.XID_WRAPS);
@@ -87,8 +90,11 @@ final class CounterWraps {
         String path = znode.path(cycle);
         for (int step = 0; step < STEPS; step++) {
             int version = znode.version + step;
-            session.callAll(List.of(
-                    new Request.SetData(path, Bytes.utf8(""), version), new Request.SetAcl(path, Acl.OPEN, version)));
+            Requests.callAll(
+                    session,
+                    List.of(
+                            new Request.SetData(path, Bytes.utf8(""), version),
+                            new Request.SetAcl(path, Acl.OPEN, version)));
             Stat stat = stat(session, path);
             Checks.require(
                     stat.version() == version + 1 && stat.aversion() == version + 1,
@@ -122,24 +128,26 @@ final class CounterWraps {
             Checks.require(child.endsWith("-" + number), "expected the number %d in %s", number, child);
             session.call(new Request.Delete(child, 0));
         }
-        int error = session.tryAll(List.of(sequential(parent))).get(0).error();
-        Checks.require(error == NODE_EXISTS, "a create under the exhausted %s returned %d", parent, error);
-        session.callAll(
-                List.of(new Request.Delete(parent, -1), RawSession.create(parent, RawSession.PERSISTENT, Acl.OPEN)));
+        int error = session.attempt(sequential(parent)).err();
+        Checks.require(error == ErrorCode.NODE_EXISTS, "a create under the exhausted %s returned %d", parent, error);
+        Requests.callAll(
+                session,
+                List.of(new Request.Delete(parent, -1), Requests.create(parent, Requests.PERSISTENT, Acl.OPEN)));
         String first = createSequential(session, parent);
         Checks.require(first.endsWith("-0000000000"), "expected the number 0 in %s", first);
         events.count(Events.Kind.SEQUENCE_EXHAUSTIONS);
     }
 
     private static String createSequential(RawSession session, String parent) throws IOException {
-        return Objects.requireNonNull(session.call(sequential(parent)).body().readString());
+        return session.call(sequential(parent), Response.Created.class).path();
     }
 
     private static Request sequential(String parent) {
-        return RawSession.create(parent + "/child-", RawSession.EPHEMERAL_SEQUENTIAL, Acl.OPEN);
+        return Requests.create(parent + "/child-", Requests.EPHEMERAL_SEQUENTIAL, Acl.OPEN);
     }
 
     private static Stat stat(RawSession session, String path) throws IOException {
-        return Stat.decode(session.call(new Request.Exists(path, false)).body());
+        return session.call(new Request.Exists(path, false), Response.StatOnly.class)
+                .stat();
     }
 }

@@ -1,5 +1,8 @@
 package io.matriarch.bench.soak.endurance;
 
+import io.matriarch.bench.soak.framework.Checks;
+import io.matriarch.bench.soak.framework.Fault;
+import io.matriarch.harness.client.RawSession;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.client.Request;
@@ -25,7 +28,7 @@ final class CycleDriver implements AutoCloseable {
     private static final Duration QUIET_PERIOD = Duration.ofSeconds(6);
 
     private final EnduranceSettings settings;
-    private final Deployment deployment;
+    private final DeployedEnsemble ensemble;
     private final Administrator administrator;
     private final FleetProcess fleet;
     private final Events events;
@@ -37,24 +40,24 @@ final class CycleDriver implements AutoCloseable {
 
     CycleDriver(
             EnduranceSettings settings,
-            Deployment deployment,
+            DeployedEnsemble ensemble,
             Administrator administrator,
             FleetProcess fleet,
             Events events) {
         this.settings = settings;
-        this.deployment = deployment;
+        this.ensemble = ensemble;
         this.administrator = administrator;
         this.fleet = fleet;
         this.events = events;
-        churn = new SessionChurn(deployment, events, settings.seed());
-        leaders = new LeaderChanges(deployment, administrator, events, settings.seed());
+        churn = new SessionChurn(ensemble, events, settings.run().seed());
+        leaders = new LeaderChanges(ensemble, administrator, events, settings.run());
         wraps = new CounterWraps(administrator, events);
     }
 
     /** Runs the sessions that fill the servers' bounded tables, whatever the scale. */
     void start() throws IOException {
         leaders.transferTo(USUAL_LEADER);
-        administer(RawSession.create(ChurnSession.PARENT, RawSession.PERSISTENT, Acl.OPEN));
+        administer(Requests.create(ChurnSession.PARENT, Requests.PERSISTENT, Acl.OPEN));
         fleet.startRound();
         fleet.awaitRound();
         churn.start();
@@ -69,14 +72,13 @@ final class CycleDriver implements AutoCloseable {
         // Applications come and go, and the servers have metrics for each top-level znode.
         String application = "/application-" + cycle;
         administer(
-                RawSession.create(application, RawSession.PERSISTENT, Acl.OPEN),
-                new Request.GetData(application, false));
+                Requests.create(application, Requests.PERSISTENT, Acl.OPEN), new Request.GetData(application, false));
         int duringCommands = settings.sessions(phase) / 5;
         runSteps(phase, settings.sessions(phase) - duringCommands);
         fleet.endCycle(cycle);
         churn.add(duringCommands);
         renewCertificates();
-        deployment.backUpOnce();
+        ensemble.backUpOnce();
         events.count(Events.Kind.ONE_SHOT_BACKUPS);
         churn.awaitBacklog(0);
         administer(new Request.Delete(application, -1));
@@ -107,21 +109,19 @@ final class CycleDriver implements AutoCloseable {
     /** The first rolling restart is that of a deploy. The others come from the command for this purpose. */
     private void restartAll() throws IOException {
         Map<Integer, Long> before = new TreeMap<>();
-        for (int server : Deployment.SERVERS) {
-            before.put(server, deployment.serverPid(server));
+        for (int server : DeployedEnsemble.SERVERS) {
+            before.put(server, ensemble.pid(server));
         }
         if (hasShortEpochs) {
-            deployment.rollingRestart();
+            ensemble.inject(Fault.ROLLING_RESTART, DeployedEnsemble.SERVERS);
         } else {
-            deployment.deploySetting(CounterWraps.SHORT_EPOCH_SETTING);
+            ensemble.deploySetting(CounterWraps.SHORT_EPOCH_SETTING);
             hasShortEpochs = true;
         }
         administrator.awaitLeader();
         for (Map.Entry<Integer, Long> server : before.entrySet()) {
             Checks.require(
-                    deployment.serverPid(server.getKey()) != server.getValue(),
-                    "server %d did not restart",
-                    server.getKey());
+                    ensemble.pid(server.getKey()) != server.getValue(), "server %d did not restart", server.getKey());
             events.count(Events.Kind.SERVER_RESTARTS);
         }
         events.count(Events.Kind.ROLLING_RESTARTS);
@@ -129,7 +129,7 @@ final class CycleDriver implements AutoCloseable {
 
     private void renewCertificates() throws IOException {
         List<String> before = certificates();
-        deployment.renewCertificates();
+        ensemble.renewCertificates();
         administrator.reloadCertificate();
         Checks.require(Collections.disjoint(before, certificates()), "a server has kept its certificate");
         events.count(Events.Kind.RENEWALS);
@@ -137,7 +137,7 @@ final class CycleDriver implements AutoCloseable {
 
     private List<String> certificates() throws IOException {
         List<String> fingerprints = new ArrayList<>();
-        for (int server : Deployment.SERVERS) {
+        for (int server : DeployedEnsemble.SERVERS) {
             fingerprints.add(administrator.status(server).certificate());
         }
         return fingerprints;
@@ -151,7 +151,7 @@ final class CycleDriver implements AutoCloseable {
         // Only a new write shows that the backup is connected to this leader.
         administer(new Request.SetData(ChurnSession.PARENT, Bytes.utf8(""), -1));
         long committed = administrator.status(USUAL_LEADER).lastCommitted();
-        Checks.await("the backup has caught up", () -> deployment.backedUpZxid() >= committed);
+        Checks.await("the backup has caught up", () -> ensemble.backedUpZxid() >= committed);
         long endNanos = System.nanoTime() + QUIET_PERIOD.toNanos();
         Checks.await("the servers have been idle", () -> System.nanoTime() - endNanos >= 0);
     }
@@ -164,7 +164,7 @@ final class CycleDriver implements AutoCloseable {
     private void administer(Request... requests) throws IOException {
         administrator.awaitLeader();
         try (RawSession session = administrator.openSession(USUAL_LEADER)) {
-            session.callAll(List.of(requests));
+            Requests.callAll(session, List.of(requests));
             session.call(new Request.CloseSession());
         }
     }

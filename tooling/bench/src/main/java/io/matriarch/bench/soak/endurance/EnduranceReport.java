@@ -1,5 +1,7 @@
 package io.matriarch.bench.soak.endurance;
 
+import io.matriarch.bench.soak.framework.ScenarioReport;
+import io.matriarch.bench.soak.framework.Verdict;
 import io.matriarch.bench.summary.Table;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -16,7 +18,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Prints the progress and the results of a run, and writes them to {@value #SUMMARY}. */
-final class EnduranceReport {
+final class EnduranceReport implements ScenarioReport {
     static final String SUMMARY = "endurance.json";
 
     private static final Table GROWTH = new Table()
@@ -34,12 +36,6 @@ final class EnduranceReport {
             .right("per leader change", 18)
             .right("per election", 13);
 
-    enum Result {
-        PASSED,
-        FAILED,
-        INCONCLUSIVE
-    }
-
     /** The mean number of events in a cycle. The leader changes include the elections. */
     record CycleSize(double sessions, double leaderChanges, double elections) {}
 
@@ -47,7 +43,7 @@ final class EnduranceReport {
     private final Events events;
     private final PrintWriter out;
     private final long startNanos = System.nanoTime();
-    private final ObjectMapper json = JsonMapper.builderWithJackson2Defaults().build();
+    private final ObjectMapper json = JsonMapper.shared();
     private final ObjectNode summary = json.createObjectNode();
     private final Map<Growth, List<String>> suspects = new LinkedHashMap<>();
     private @Nullable Exception failure;
@@ -57,9 +53,11 @@ final class EnduranceReport {
         this.settings = settings;
         this.events = events;
         this.out = out;
-        summary.put("seed", settings.seed()).put("scale", settings.scale()).put("plantedLeaks", settings.plantsLeaks());
+        summary.put("seed", settings.run().seed())
+                .put("scale", settings.scale())
+                .put("plantedLeaks", settings.plantsLeaks());
         summary.putObject("changedSettings")
-                .put(Deployment.PURGE_SETTING, "all phases")
+                .put(DeployedEnsemble.PURGE_SETTING, "all phases")
                 .put(CounterWraps.SHORT_EPOCH_SETTING, Phase.RESTARTS.toString());
     }
 
@@ -144,15 +142,16 @@ final class EnduranceReport {
         out.println("Inconclusive: " + reason + ".");
     }
 
-    Result result() {
+    @Override
+    public Verdict verdict() {
         if (failure != null || !leaks().isEmpty()) {
-            return Result.FAILED;
+            return Verdict.FAILED;
         }
-        return inconclusive == null ? Result.PASSED : Result.INCONCLUSIVE;
+        return inconclusive == null ? Verdict.PASSED : Verdict.INCONCLUSIVE;
     }
 
     void finish() throws IOException {
-        summary.put("result", result().name().toLowerCase(Locale.ROOT))
+        summary.put("result", verdict().toString())
                 .put("inconclusive", inconclusive)
                 .put("failure", failure == null ? null : failure.toString())
                 .put("seconds", seconds());
@@ -170,16 +169,18 @@ final class EnduranceReport {
         Path file = settings.output().resolve(SUMMARY);
         Files.write(file, json.writerWithDefaultPrettyPrinter().writeValueAsBytes(summary));
         out.printf("%nSummary: %s%n", file);
-        out.printf(
+    }
+
+    @Override
+    public String text() {
+        return String.format(
                 Locale.ROOT,
-                "%d measures checked, %d have grown, after %,d sessions, %,d transfers and %,d elections: %s%n",
+                "%d measures checked, %d have grown, after %,d sessions, %,d transfers and %,d elections%n",
                 suspects.size(),
                 leaks().size(),
                 events.get(Events.Kind.SESSIONS),
                 events.get(Events.Kind.TRANSFERS),
-                events.elections(),
-                result());
-        out.flush();
+                events.elections());
     }
 
     private void report(Growth growth, ObjectNode entry) {

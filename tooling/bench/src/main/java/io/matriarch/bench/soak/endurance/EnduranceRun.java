@@ -1,5 +1,6 @@
 package io.matriarch.bench.soak.endurance;
 
+import io.matriarch.bench.soak.framework.Checks;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -10,7 +11,6 @@ import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
@@ -23,10 +23,9 @@ final class EnduranceRun {
     private final EnduranceReport report;
     private final List<Subject> subjects = new ArrayList<>();
 
-    /** @param work an empty directory for the ensemble */
-    EnduranceRun(EnduranceSettings settings, Path work, PrintWriter out) {
+    EnduranceRun(EnduranceSettings settings, PrintWriter out) {
         this.settings = settings;
-        this.work = work;
+        this.work = settings.run().directory();
         this.out = out;
         report = new EnduranceReport(settings, events, out);
     }
@@ -34,17 +33,11 @@ final class EnduranceRun {
     /** Returns the report, which also has the failure if an event did not have its effect. */
     EnduranceReport run() throws IOException {
         Files.createDirectories(settings.output());
-        out.printf(
-                Locale.ROOT,
-                "Seed %d, scale %s, %d cycles. Deploying in %s.%n",
-                settings.seed(),
-                settings.scale(),
-                settings.totalCycles(),
-                work);
-        try (Deployment deployment = new Deployment(work)) {
-            deployment.deploy(settings.tarball(), SeedData.write(work.resolve("seed"), settings.totalCycles()));
-            runOn(deployment);
-            deployment.verifyBackups();
+        out.println("scale " + settings.scale() + ", " + settings.totalCycles() + " cycles");
+        try (DeployedEnsemble ensemble = new DeployedEnsemble(work)) {
+            ensemble.deploy(settings.tarball(), SeedData.write(work.resolve("seed"), settings.totalCycles()));
+            runOn(ensemble);
+            ensemble.verifyBackups();
         } catch (IOException | RuntimeException e) {
             e.printStackTrace(out);
             report.fail(e);
@@ -60,23 +53,23 @@ final class EnduranceRun {
         return report;
     }
 
-    private void runOn(Deployment deployment) throws IOException {
-        Administrator administrator = new Administrator(deployment);
-        try (FleetProcess fleet = new FleetProcess(deployment, work.resolve("fleet"), events);
-                CycleDriver driver = new CycleDriver(settings, deployment, administrator, fleet, events);
+    private void runOn(DeployedEnsemble ensemble) throws IOException {
+        Administrator administrator = new Administrator(ensemble);
+        try (FleetProcess fleet = new FleetProcess(ensemble, work.resolve("fleet"), events);
+                CycleDriver driver = new CycleDriver(settings, ensemble, administrator, fleet, events);
                 PlantedLeaks leaks = new PlantedLeaks(administrator)) {
-            for (int id : Deployment.SERVERS) {
+            for (int id : DeployedEnsemble.SERVERS) {
                 subjects.add(new Subject(
                         "server " + id,
-                        deployment.serverHome(id),
-                        () -> deployment.serverPid(id),
-                        () -> administrator.series(deployment.serverMetrics(id))));
+                        ensemble.serverHome(id),
+                        () -> ensemble.pid(id),
+                        () -> administrator.series(ensemble.serverMetrics(id))));
             }
             subjects.add(new Subject(
                     "backup",
-                    deployment.backupHome(),
-                    deployment::backupPid,
-                    () -> administrator.series(deployment.backupMetrics())));
+                    ensemble.backupHome(),
+                    ensemble::backupPid,
+                    () -> administrator.series(ensemble.backupMetrics())));
             subjects.add(new Subject("fleet", fleet.home(), fleet::pid, fleet::series));
             report.progress("deployed", cpuTimes());
             driver.start();

@@ -1,5 +1,6 @@
 package io.matriarch.bench.soak.endurance;
 
+import io.matriarch.bench.soak.framework.SoakRun;
 import java.nio.file.Path;
 import java.util.Set;
 
@@ -12,7 +13,7 @@ import java.util.Set;
  * @param plantsLeaks whether {@link PlantedLeaks} are added
  */
 record EnduranceSettings(
-        Path tarball, Path output, long seed, double scale, int cycles, Set<Phase> phases, boolean plantsLeaks) {
+        SoakRun run, Path tarball, Path output, double scale, int cycles, Set<Phase> phases, boolean plantsLeaks) {
     static final int DEFAULT_CYCLES = 6;
 
     /** Rolling restarts are expensive, and the processes that outlive them have been measured in the other phases. */

@@ -1,12 +1,15 @@
 package io.matriarch.bench.soak.endurance;
 
-import io.matriarch.harness.process.ChildProcess;
+import io.matriarch.bench.soak.framework.Checks;
+import io.matriarch.bench.soak.framework.SoakProcess;
 import io.matriarch.harness.process.ProcessCommand;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -14,25 +17,25 @@ import java.util.stream.Stream;
 final class FleetProcess implements AutoCloseable {
     private final Path home;
     private final Events events;
-    private final ChildProcess process;
+    private final SoakProcess process;
+    private final Queue<String> responses = new ConcurrentLinkedQueue<>();
 
     /** @param home a new directory for the process's log and its temporary files */
-    FleetProcess(Deployment deployment, Path home, Events events) throws IOException {
+    FleetProcess(DeployedEnsemble ensemble, Path home, Events events) throws IOException {
         this.home = home;
         this.events = events;
         Files.createDirectories(home.resolve("logs"));
         String classPath = Stream.concat(
-                        Stream.of(deployment.jar().toString()),
+                        Stream.of(ensemble.jar().toString()),
                         Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1)))
                 .map(entry -> new File(entry).getAbsolutePath())
                 .collect(Collectors.joining(File.pathSeparator));
-        process = ProcessCommand.java(
+        ProcessCommand command = ProcessCommand.java(
                         classPath, LibraryFleet.class.getName(), List.of("-Xmx256m", "-Djava.io.tmpdir=" + home))
-                .arguments(
-                        deployment.connectString(), deployment.appCredentials().toString())
-                .in(home)
-                .errorsTo(home.resolve("logs/fleet.log"))
-                .start();
+                .arguments(ensemble.connectString(), ensemble.appCredentials().toString())
+                .in(home);
+        process = new SoakProcess("fleet", command, home.resolve("logs"));
+        process.start(responses::add);
     }
 
     Path home() {
@@ -44,8 +47,8 @@ final class FleetProcess implements AutoCloseable {
     }
 
     /** Starts one use of each recipe. {@link #awaitRound} must follow. */
-    void startRound() throws IOException {
-        send(LibraryFleet.ROUND);
+    void startRound() {
+        process.send(LibraryFleet.ROUND);
     }
 
     void awaitRound() throws IOException {
@@ -54,25 +57,21 @@ final class FleetProcess implements AutoCloseable {
     }
 
     void endCycle(int cycle) throws IOException {
-        send(LibraryFleet.END_CYCLE + " " + cycle);
+        process.send(LibraryFleet.END_CYCLE + " " + cycle);
         receive();
         events.count(Events.Kind.XID_WRAPS);
     }
 
     List<String> series() throws IOException {
-        send(LibraryFleet.SERIES);
+        process.send(LibraryFleet.SERIES);
         return List.of(receive().split("\t", -1));
     }
 
-    private void send(String command) throws IOException {
-        process.input().append(command).append('\n').flush();
-    }
-
     private String receive() throws IOException {
-        Checks.await("the fleet responds; see fleet.log", () -> process.reader().ready() || !process.isAlive());
-        String response = process.reader().readLine();
+        Checks.await("the fleet responds; see its log", () -> !responses.isEmpty() || !process.isAlive());
+        String response = responses.poll();
         if (response == null) {
-            throw new IOException("the fleet has failed; see fleet.log");
+            throw new IOException("the fleet has failed; see its log");
         }
         return response;
     }

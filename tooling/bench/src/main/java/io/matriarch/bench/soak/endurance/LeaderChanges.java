@@ -1,10 +1,12 @@
 package io.matriarch.bench.soak.endurance;
 
-import io.matriarch.harness.ensemble.ProcessSignal;
+import io.matriarch.bench.soak.framework.Checks;
+import io.matriarch.bench.soak.framework.Fault;
+import io.matriarch.bench.soak.framework.SoakRun;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
-import java.util.SplittableRandom;
+import java.util.Random;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** Changes the leader by transfers and by real elections, and verifies that each change starts a new epoch under another server. */
@@ -17,16 +19,16 @@ final class LeaderChanges {
     /** One in so many leader changes is a transfer. */
     private static final int TRANSFER_INTERVAL = 10;
 
-    private final Deployment deployment;
+    private final DeployedEnsemble ensemble;
     private final Administrator administrator;
     private final Events events;
-    private final SplittableRandom random;
+    private final Random random;
 
-    LeaderChanges(Deployment deployment, Administrator administrator, Events events, long seed) {
-        this.deployment = deployment;
+    LeaderChanges(DeployedEnsemble ensemble, Administrator administrator, Events events, SoakRun run) {
+        this.ensemble = ensemble;
         this.administrator = administrator;
         this.events = events;
-        random = new SplittableRandom(seed);
+        random = run.random("leader changes");
     }
 
     /** Performs the change with this index in its cycle. The kill comes first, so that its server has the cycle to catch up. */
@@ -34,7 +36,7 @@ final class LeaderChanges {
         if (index == 0) {
             killLeader();
         } else if (isElection(index)) {
-            freezeLeader();
+            elect(Fault.FREEZE_LEADER, Events.Kind.ELECTIONS_AFTER_FREEZE);
         } else {
             Administrator.Status before = administrator.awaitLeader();
             List<Integer> followers = allBut(before.leader());
@@ -72,24 +74,18 @@ final class LeaderChanges {
 
     private void killLeader() throws IOException {
         transferTo(KILLED_SERVER);
-        Administrator.Status before = administrator.awaitLeader();
-        deployment.kill(KILLED_SERVER);
-        count(Events.Kind.ELECTIONS_AFTER_KILL, before, administrator.awaitLeader(allBut(KILLED_SERVER)));
-        deployment.start(KILLED_SERVER);
+        elect(Fault.KILL_LEADER, Events.Kind.ELECTIONS_AFTER_KILL);
         administrator.awaitLeader();
         events.count(Events.Kind.SERVER_RESTARTS);
     }
 
-    /** The old leader survives this election, and has to step down and rejoin. */
-    private void freezeLeader() throws IOException {
+    /** A frozen leader survives this election, and has to step down and rejoin. */
+    private void elect(Fault fault, Events.Kind kind) throws IOException {
         Administrator.Status before = administrator.awaitLeader();
-        long pid = deployment.serverPid(before.leader());
-        ProcessSignal.STOP.sendTo(pid);
-        try {
-            count(Events.Kind.ELECTIONS_AFTER_FREEZE, before, administrator.awaitLeader(allBut(before.leader())));
-        } finally {
-            ProcessSignal.CONT.sendTo(pid);
-        }
+        List<Integer> victims = List.of(before.leader());
+        ensemble.inject(fault, victims);
+        count(kind, before, administrator.awaitLeader(allBut(before.leader())));
+        ensemble.heal(fault, victims);
     }
 
     private void count(Events.Kind kind, Administrator.Status before, Administrator.Status after) {
@@ -102,6 +98,8 @@ final class LeaderChanges {
     }
 
     private static List<Integer> allBut(int server) {
-        return Deployment.SERVERS.stream().filter(other -> other != server).toList();
+        return DeployedEnsemble.SERVERS.stream()
+                .filter(other -> other != server)
+                .toList();
     }
 }

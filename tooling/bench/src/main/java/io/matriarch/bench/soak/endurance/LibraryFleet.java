@@ -2,6 +2,7 @@ package io.matriarch.bench.soak.endurance;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.matriarch.bench.soak.framework.Checks;
 import io.matriarch.candidate.Candidacy;
 import io.matriarch.candidate.CandidacyMetrics;
 import io.matriarch.candidate.ContentWatch;

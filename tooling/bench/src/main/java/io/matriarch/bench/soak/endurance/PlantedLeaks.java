@@ -1,5 +1,7 @@
 package io.matriarch.bench.soak.endurance;
 
+import io.matriarch.bench.soak.framework.Checks;
+import io.matriarch.harness.client.RawSession;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.client.Request;
 import java.io.IOException;
@@ -70,7 +72,7 @@ final class PlantedLeaks implements AutoCloseable {
         }
         try (RawSession session = administrator.openSession(1)) {
             for (int i = 0; i < ZNODES; i++) {
-                session.call(RawSession.create("/planted-" + znodes++, RawSession.PERSISTENT, Acl.OPEN));
+                session.call(Requests.create("/planted-" + znodes++, Requests.PERSISTENT, Acl.OPEN));
             }
             session.call(new Request.CloseSession());
         }

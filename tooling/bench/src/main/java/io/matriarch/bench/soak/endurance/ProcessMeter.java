@@ -1,5 +1,6 @@
 package io.matriarch.bench.soak.endurance;
 
+import io.matriarch.bench.soak.framework.Checks;
 import io.matriarch.harness.process.ProcessCommand;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,5 +1,6 @@
 package io.matriarch.bench.soak.endurance;
 
+import io.matriarch.bench.soak.framework.Checks;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,7 +21,7 @@ final class SessionChurn implements AutoCloseable {
 
     private static final Duration RETRY_DELAY = Duration.ofMillis(100);
 
-    private final Deployment deployment;
+    private final DeployedEnsemble ensemble;
     private final Events events;
     private final long seed;
     private final Semaphore due = new Semaphore(0);
@@ -30,8 +31,8 @@ final class SessionChurn implements AutoCloseable {
     private volatile @Nullable RuntimeException failure;
     private volatile @Nullable IOException lastInterruption;
 
-    SessionChurn(Deployment deployment, Events events, long seed) {
-        this.deployment = deployment;
+    SessionChurn(DeployedEnsemble ensemble, Events events, long seed) {
+        this.ensemble = ensemble;
         this.events = events;
         this.seed = seed;
     }
@@ -74,9 +75,9 @@ final class SessionChurn implements AutoCloseable {
                 due.acquire();
                 try {
                     if (tls == null || count % SESSIONS_PER_TLS_CLIENT == 0) {
-                        tls = new TlsClient(deployment.appCredentials(), protocol);
+                        tls = new TlsClient(ensemble.appCredentials(), protocol);
                     }
-                    new ChurnSession(deployment, events, seed, lastNumber.incrementAndGet()).run(tls);
+                    new ChurnSession(ensemble, events, seed, lastNumber.incrementAndGet()).run(tls);
                 } catch (IOException e) {
                     lastInterruption = e;
                     events.count(Events.Kind.INTERRUPTED_SESSIONS);

@@ -1,5 +1,6 @@
 package io.matriarch.bench.soak.endurance;
 
+import io.matriarch.bench.soak.framework.Checks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,7 @@
 package io.matriarch.bench.soak.recipes;
 
+import io.matriarch.bench.soak.framework.Fault;
+
 /**
  * One case of the matrix and its outcome.
  *

@@ -1,5 +1,6 @@
 package io.matriarch.bench.soak.recipes;
 
+import io.matriarch.bench.soak.framework.Operator;
 import io.matriarch.candidate.Leadership;
 import java.time.Duration;
 import java.util.Arrays;
@@ -40,7 +41,7 @@ abstract class Fleet implements ProgressChecker.Subject, AutoCloseable {
 
     final Context context;
     final String path;
-    final SafetyChecker safety = new SafetyChecker(System::nanoTime);
+    final SafetyChecker safety = new SafetyChecker();
     final List<Instance> instances = new CopyOnWriteArrayList<>();
 
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
@@ -139,8 +140,7 @@ abstract class Fleet implements ProgressChecker.Subject, AutoCloseable {
     }
 
     final void granted(String resource, Instance instance, Leadership leadership) {
-        safety.granted(new SafetyChecker.Grant(
-                resource, instance.number(), 1, leadership.fencingToken(), leadership::isCurrent));
+        safety.granted(resource, instance, 1, leadership.fencingToken(), leadership::isCurrent);
     }
 
     final synchronized boolean isRollCall() {

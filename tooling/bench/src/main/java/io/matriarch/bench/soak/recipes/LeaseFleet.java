@@ -1,5 +1,6 @@
 package io.matriarch.bench.soak.recipes;
 
+import io.matriarch.bench.soak.framework.LeaseChecker;
 import io.matriarch.candidate.ElectionSession;
 import io.matriarch.candidate.HeldLock;
 import io.matriarch.candidate.HeldLocks;
@@ -73,13 +74,13 @@ final class LeaseFleet extends HoldingFleet {
                     List<String> paths = List.of(resource + "/left", resource + "/right");
                     try (HeldLocks locks =
                             session.multiLock(paths).tryAcquire(FOREVER).orElseThrow()) {
-                        hold(instance, resource, SafetyChecker.NO_TOKEN, locks::isHeld);
+                        hold(instance, resource, LeaseChecker.NO_TOKEN, locks::isHeld);
                     }
                 });
             default ->
                 repeat(instance, () -> {
                     try (HeldLock lock = acquire(session, resource, owner == instance.number() && owner > 2)) {
-                        hold(instance, resource, SafetyChecker.NO_TOKEN, lock::isHeld);
+                        hold(instance, resource, LeaseChecker.NO_TOKEN, lock::isHeld);
                     }
                 });
         }
@@ -104,7 +105,7 @@ final class LeaseFleet extends HoldingFleet {
     /** Works until the lease ends. An interrupt is a loss too, even if the lease stays valid. */
     private void hold(Instance instance, String resource, long token, BooleanSupplier isValid)
             throws InterruptedException {
-        safety.granted(new SafetyChecker.Grant(resource, instance.number(), 1, token, isValid));
+        safety.granted(resource, instance, 1, token, isValid);
         AtomicBoolean isWorking = new AtomicBoolean(true);
         long sessionId = Objects.requireNonNull(sessionIds.get(instance));
         acquired(instance.number(), resource, sessionId, () -> isWorking.get() && isValid.getAsBoolean());

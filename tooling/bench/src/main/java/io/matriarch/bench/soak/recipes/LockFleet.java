@@ -1,5 +1,6 @@
 package io.matriarch.bench.soak.recipes;
 
+import io.matriarch.bench.soak.framework.LeaseChecker;
 import io.matriarch.candidate.ElectionSession;
 import io.matriarch.candidate.HeldLock;
 import io.matriarch.candidate.HeldLocks;
@@ -43,7 +44,7 @@ final class LockFleet extends Fleet {
                 List<String> paths = List.of(path + "/left", path + "/right");
                 try (HeldLocks locks =
                         session.multiLock(paths).tryAcquire(FOREVER).orElseThrow()) {
-                    hold(instance, 1, SafetyChecker.NO_TOKEN, locks::isHeld);
+                    hold(instance, 1, LeaseChecker.NO_TOKEN, locks::isHeld);
                 }
             }
         }
@@ -57,12 +58,12 @@ final class LockFleet extends Fleet {
 
     private void holdShare(Instance instance, HeldLock lock, double share) throws InterruptedException {
         try (lock) {
-            hold(instance, share, SafetyChecker.NO_TOKEN, lock::isHeld);
+            hold(instance, share, LeaseChecker.NO_TOKEN, lock::isHeld);
         }
     }
 
     private void hold(Instance instance, double share, long token, BooleanSupplier isHeld) throws InterruptedException {
-        safety.granted(new SafetyChecker.Grant("the lock", instance.number(), share, token, isHeld));
+        safety.granted("the lock", instance, share, token, isHeld);
         if (isHeld.getAsBoolean()) {
             record(by(ACQUISITION, instance.number()));
         }

@@ -1,5 +1,9 @@
 package io.matriarch.bench.soak.recipes;
 
+import io.matriarch.bench.soak.framework.Checks;
+import io.matriarch.bench.soak.framework.Fault;
+import io.matriarch.bench.soak.framework.LocalEnsemble;
+import io.matriarch.bench.soak.framework.Operator;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -10,9 +14,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.zookeeper.KeeperException;
 
 /** Lets a minority of a new ensemble fail and return while several deployments hold leases, and checks that no lease ends. */
@@ -42,15 +48,16 @@ final class MinorityTrial {
     }
 
     List<CaseResult> run(List<Deployment> deployments) throws IOException, InterruptedException {
-        try (MinorityEnsemble ensemble = new MinorityEnsemble(settings, fault, directory);
+        try (LocalEnsemble ensemble = settings.ensemble(fault, directory);
                 PrintWriter file = new PrintWriter(Files.newBufferedWriter(directory.resolve("trial.log")), true)) {
             Consumer<String> log = line -> file.println(Instant.now() + " " + line);
-            ensemble.start(random);
+            ensemble.startAll();
+            List<Integer> victims = ensemble.chooseVictims(fault, random);
             try (Operator operator = new Operator(ensemble.connectString(), TIMEOUT)) {
                 deployments.forEach(deployment -> add(deployment, ensemble.connectString(), operator, log));
-                threads.forEach(fleets, fleet -> start(fleet, ensemble));
+                threads.forEach(fleets, fleet -> start(fleet, () -> ensemble.sessionsOn(victims)));
                 clock.sleep(Duration.ofSeconds(1)); // the standbys join
-                return injectAndCheck(ensemble, log);
+                return injectAndCheck(ensemble, victims, log);
             } finally {
                 log.accept("the trial ends");
                 threads.close(fleets);
@@ -70,9 +77,9 @@ final class MinorityTrial {
         fleets.add(deployment.recipe() == Recipe.CURATOR_LATCH ? new LatchFleet(context) : new LeaseFleet(context));
     }
 
-    private void start(HoldingFleet fleet, MinorityEnsemble ensemble) throws InterruptedException {
+    private void start(HoldingFleet fleet, Supplier<Set<Long>> sessionsOnVictims) throws InterruptedException {
         try {
-            fleet.place(ensemble::sessionsOnVictims);
+            fleet.place(sessionsOnVictims);
             Outcome baseline = new ProgressChecker(clock, TIMEOUT).checkBaseline(fleet, false);
             if (baseline.verdict() == Outcome.Verdict.VIOLATION) {
                 notStarted.put(fleet, baseline);
@@ -84,26 +91,29 @@ final class MinorityTrial {
         }
     }
 
-    private List<CaseResult> injectAndCheck(MinorityEnsemble ensemble, Consumer<String> log)
-            throws InterruptedException {
-        if (!ensemble.isReady()) {
+    private List<CaseResult> injectAndCheck(LocalEnsemble ensemble, List<Integer> victims, Consumer<String> log)
+            throws IOException, InterruptedException {
+        boolean hasLeader = ensemble.leader().filter(victims::contains).isPresent();
+        if (!ensemble.areAllServing() || hasLeader != (fault.target() == Fault.Target.LEADER)) {
             Outcome missed = Outcome.inconclusive("the servers changed their roles before the fault");
             return results(deployment -> missed, deployment -> LeaseCount.NONE);
         }
         awaitShortestLeases();
         List<LossChecker.Hold> holds =
                 fleets.stream().flatMap(fleet -> fleet.holds().stream()).toList();
-        LossChecker checker = new LossChecker(clock, TIMEOUT, holds, ensemble.sessionsOnVictims());
-        log.accept(fault + " starts on servers " + ensemble.victimIds());
-        ensemble.inject();
+        LossChecker checker = new LossChecker(clock, TIMEOUT, holds, ensemble.sessionsOn(victims));
+        log.accept(fault + " starts on servers " + victims);
+        ensemble.inject(fault, victims);
         checker.watch(FAULT_DURATION);
-        boolean hasLeak = ensemble.hasLeak();
-        ensemble.heal();
+        // The fault has outlasted syncLimit, so a victim that serves has found a way around the proxies.
+        boolean isCut = fault.action() == Fault.Action.ISOLATE || fault.action() == Fault.Action.PARTITION;
+        boolean hasLeak = isCut && victims.stream().anyMatch(ensemble::isServing);
+        ensemble.heal(fault, victims);
         log.accept(fault + " has ended");
         StallClock.Reading healed = clock.read();
         do {
             checker.watch(Duration.ofMillis(500));
-            if (clock.read().wallSince(healed).compareTo(FaultyEnsemble.START_TIMEOUT) > 0) {
+            if (clock.read().wallSince(healed).compareTo(Checks.TIMEOUT) > 0) {
                 throw new IllegalStateException("not all servers in " + directory + " are serving after the fault");
             }
         } while (!ensemble.areAllServing());

@@ -1,5 +1,8 @@
 package io.matriarch.bench.soak.recipes;
 
+import io.matriarch.bench.soak.framework.Fault;
+import io.matriarch.bench.soak.framework.ScenarioReport;
+import io.matriarch.bench.soak.framework.Verdict;
 import io.matriarch.bench.summary.Table;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -15,7 +18,8 @@ import java.util.function.Function;
  *
  * @param notApplicable the faults that the servers cannot have, with the reason
  */
-record ProgressReport(ProgressSettings settings, List<CaseResult> results, Map<Fault, String> notApplicable) {
+record ProgressReport(ProgressSettings settings, List<CaseResult> results, Map<Fault, String> notApplicable)
+        implements ScenarioReport {
     private List<CaseResult> judged() {
         return results.stream().filter(CaseResult::isJudged).toList();
     }
@@ -26,15 +30,19 @@ record ProgressReport(ProgressSettings settings, List<CaseResult> results, Map<F
                 .toList();
     }
 
-    /** Returns 1 after a violation, 3 if a case is inconclusive or none has run, and 0 otherwise. */
-    int exitCode() {
+    /** A run is also inconclusive if no case has run. */
+    @Override
+    public Verdict verdict() {
         if (!with(Outcome.Verdict.VIOLATION).isEmpty()) {
-            return 1;
+            return Verdict.FAILED;
         }
-        return results.isEmpty() || !with(Outcome.Verdict.INCONCLUSIVE).isEmpty() ? 3 : 0;
+        return results.isEmpty() || !with(Outcome.Verdict.INCONCLUSIVE).isEmpty()
+                ? Verdict.INCONCLUSIVE
+                : Verdict.PASSED;
     }
 
-    String text() {
+    @Override
+    public String text() {
         StringBuilder text = new StringBuilder();
         if (!faults(false).isEmpty()) {
             text.append("Seconds from the end of the fault until the recipe worked again, in the slowest case:\n\n");
@@ -133,7 +141,7 @@ record ProgressReport(ProgressSettings settings, List<CaseResult> results, Map<F
     }
 
     private String command(CaseResult result) {
-        return "bin/matriarch soak recipes --seed " + settings.seed() + " --flavor "
+        return "bin/matriarch soak recipes --seed " + settings.run().seed() + " --flavor "
                 + settings.flavor().name().toLowerCase(Locale.ROOT) + " --servers " + settings.servers()
                 + (result.fault().strikesMinority()
                         ? ""

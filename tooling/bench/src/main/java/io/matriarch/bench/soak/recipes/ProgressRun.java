@@ -1,6 +1,8 @@
 package io.matriarch.bench.soak.recipes;
 
+import io.matriarch.bench.soak.framework.Fault;
 import io.matriarch.harness.ensemble.ChildProcesses;
+import io.matriarch.harness.ensemble.Flavor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +23,9 @@ import java.util.function.Consumer;
 
 /** Runs trials until each case of a plan has a result. Only an inconclusive case is repeated, never a violation. */
 final class ProgressRun {
+    /** The faults of this scenario. */
+    static final List<Fault> FAULTS = List.copyOf(EnumSet.range(Fault.OUTAGE_HALF, Fault.PARTITION_LEADER));
+
     private record Case(Deployment deployment, String znode) {}
 
     private final ProgressSettings settings;
@@ -53,8 +58,8 @@ final class ProgressRun {
             inOutage.add(new Deployment(recipe, 2));
             inOther.add(new Deployment(recipe, List.of(1, 2, 5).get(random.nextInt(3))));
         }
-        List<Fault> others =
-                new ArrayList<>(EnumSet.complementOf(EnumSet.of(Fault.OUTAGE_2, Fault.OUTAGE_4, Fault.LOST_QUORUM)));
+        List<Fault> others = new ArrayList<>(FAULTS);
+        others.removeAll(List.of(Fault.OUTAGE_2, Fault.OUTAGE_4, Fault.LOST_QUORUM));
         List<Fault> ofMinority = others.stream().filter(Fault::strikesMinority).toList();
         others.removeAll(ofMinority);
         Map<Fault, List<Deployment>> plan = new LinkedHashMap<>();
@@ -69,7 +74,7 @@ final class ProgressRun {
         Map<Fault, String> notApplicable = new LinkedHashMap<>();
         try (StallMeter clock = StallMeter.start()) {
             for (Map.Entry<Fault, List<Deployment>> entry : plan.entrySet()) {
-                Optional<String> obstacle = entry.getKey().obstacle(settings.flavor());
+                Optional<String> obstacle = obstacle(entry.getKey());
                 List<Deployment> tested = entry.getValue().stream()
                         .filter(deployment -> deployment.recipe().isTestedBy(entry.getKey()))
                         .toList();
@@ -83,6 +88,19 @@ final class ProgressRun {
             }
         }
         return new ProgressReport(settings, results, notApplicable);
+    }
+
+    /** Returns why the servers cannot be tested with this fault, or empty if they can. */
+    private Optional<String> obstacle(Fault fault) {
+        if (settings.flavor() == Flavor.MATRIARCH) {
+            return Optional.empty();
+        }
+        if (fault.target() == Fault.Target.LEADER) {
+            return Optional.of("ZooKeeper can take longer to replace its leader than a lease lasts");
+        }
+        return fault == Fault.RESTORE
+                ? Optional.of("matriarch restore needs a Matriarch leader to replace the database online")
+                : Optional.empty();
     }
 
     /** The trials of one fault. Deletions take one trial for each kind of znode. */
@@ -135,7 +153,7 @@ final class ProgressRun {
                 shuffled.retainAll(List.of(only.replace(ZnodeKinds.LAST, "")));
                 shuffled.replaceAll(kind -> only);
             }
-            Collections.shuffle(shuffled, new Random(settings.seed()));
+            Collections.shuffle(shuffled, new Random(settings.run().seed()));
             kinds.computeIfAbsent(deployment, key -> new LinkedHashSet<>()).addAll(shuffled);
             return nextKind(deployment);
         }
@@ -148,7 +166,7 @@ final class ProgressRun {
         }
 
         private List<CaseResult> trial(List<Deployment> deployments) throws IOException, InterruptedException {
-            Path directory = Files.createTempDirectory(settings.directory(), ++trials + "-" + fault + "-");
+            Path directory = Files.createTempDirectory(settings.run().directory(), ++trials + "-" + fault + "-");
             StallClock.Reading start = clock.read();
             List<CaseResult> all = fault.strikesMinority()
                     ? new MinorityTrial(settings, fault, directory, clock).run(deployments)

@@ -45,7 +45,7 @@ final class QueueFleet extends Fleet {
         String ownTake = by(TAKE, instance.number());
         try (WorkQueue.Item item = queue.take(FOREVER).orElseThrow()) {
             long id = Long.parseLong(item.id());
-            safety.fenced("the deliveries to " + instance, item.fencingToken());
+            safety.leases.fenced("the deliveries to " + instance, item.fencingToken());
             record(ownTake);
             if (id > lastIdBeforeChallenge) {
                 record(by(DELIVERY, Integer.parseInt(new String(item.content(), UTF_8))));

@@ -1,5 +1,6 @@
 package io.matriarch.bench.soak.recipes;
 
+import io.matriarch.bench.soak.framework.Fault;
 import java.util.Locale;
 
 /** The recipes under test. */

@@ -1,5 +1,8 @@
 package io.matriarch.bench.soak.recipes;
 
+import io.matriarch.bench.soak.framework.Fault;
+import io.matriarch.bench.soak.framework.LocalEnsemble;
+import io.matriarch.bench.soak.framework.Operator;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -63,10 +66,10 @@ final class Trial {
 
     List<CaseResult> run(List<Deployment> deployments, ZnodeChoice choice) throws IOException, InterruptedException {
         Random random = settings.random(fault, fault);
-        try (FaultyEnsemble ensemble = new FaultyEnsemble(settings, fault, directory, random);
+        try (LocalEnsemble ensemble = settings.ensemble(fault, directory);
                 Operator operator = new Operator(ensemble.connectString(), settings.timeout());
                 PrintWriter log = new PrintWriter(Files.newBufferedWriter(directory.resolve("trial.log")), true)) {
-            ensemble.start();
+            ensemble.startAll();
             try {
                 deployments.forEach(deployment -> add(deployment, ensemble.connectString(), operator, log));
                 inParallel(participant -> participant.fleet.start());
@@ -76,10 +79,10 @@ final class Trial {
                 // Candidates that yielded in the roll call rejoin after a second.
                 clock.sleep(Duration.ofMillis(1200 + random.nextInt(800)));
                 log.println(Instant.now() + " " + fault + " starts");
-                if (fault.isDeletion()) {
+                if (fault.target() == Fault.Target.ZNODES) {
                     inParallel(participant -> deleteAndCheck(participant, choice));
                 } else {
-                    injectAndCheck(ensemble, operator, log);
+                    injectAndCheck(ensemble, ensemble.chooseVictims(fault, random), operator, log);
                 }
                 return results();
             } finally {
@@ -111,7 +114,7 @@ final class Trial {
         }
     }
 
-    private void injectAndCheck(FaultyEnsemble ensemble, Operator operator, PrintWriter log)
+    private void injectAndCheck(LocalEnsemble ensemble, List<Integer> victims, Operator operator, PrintWriter log)
             throws IOException, InterruptedException {
         for (Participant participant : participants) {
             participant.fleet.faultStarts();
@@ -119,10 +122,17 @@ final class Trial {
                 participant.fleet.safety.excuseDataLoss();
             }
             if (fault == Fault.EMPTY_REJOIN) {
-                participant.fleet.safety.excuseFallingTokens();
+                participant.fleet.safety.leases.excuseFallingTokens();
             }
         }
-        String serving = ensemble.inject(fault, () -> inParallel(this::checkOutageReport));
+        ensemble.inject(fault, victims);
+        Duration outage = fault.outage(settings.timeout());
+        clock.sleep(outage);
+        if (outage.compareTo(settings.timeout().multipliedBy(2)) >= 0) {
+            inParallel(this::checkOutageReport);
+        }
+        ensemble.heal(fault, victims);
+        String serving = ensemble.awaitQuorum();
         StallClock.Reading faultEnd = clock.read();
         log.println(Instant.now() + " " + fault + " has ended");
         operator.moveTo(serving);
@@ -154,7 +164,7 @@ final class Trial {
         if (fleet.holdsData(participant.kind)) {
             fleet.safety.excuseDataLoss();
         }
-        fleet.safety.excuseOverlapFor(Fleet.FOREVER);
+        fleet.safety.leases.excuseOverlapFor(Fleet.FOREVER);
         StallClock.Reading start = clock.read();
         while (!participant.znodes.tryToDelete(participant.kind)) {
             if (clock.read().wallSince(start).compareTo(settings.timeout().multipliedBy(2)) > 0) {
@@ -163,7 +173,7 @@ final class Trial {
             }
         }
         fleet.context.log().accept("deleted " + fleet.path + "/" + participant.kind);
-        fleet.safety.excuseOverlapFor(settings.timeout().dividedBy(2)); // the length of a lease
+        fleet.safety.leases.excuseOverlapFor(settings.timeout().dividedBy(2)); // the length of a lease
         participant.outcome = checker.check(fleet, clock.read(), null);
     }
 

@@ -1,5 +1,6 @@
 package io.matriarch.bench.soak.recipes;
 
+import io.matriarch.bench.soak.framework.Operator;
 import io.matriarch.wire.ZnodePath;
 import java.util.Comparator;
 import java.util.HashMap;

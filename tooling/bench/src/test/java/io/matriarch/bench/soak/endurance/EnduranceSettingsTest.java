@@ -2,6 +2,7 @@ package io.matriarch.bench.soak.endurance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.bench.soak.framework.SoakRun;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.Set;
@@ -12,8 +13,14 @@ class EnduranceSettingsTest {
     @Test
     void theDefaults_areAYear() {
         Set<Phase> phases = EnumSet.allOf(Phase.class);
-        EnduranceSettings year =
-                new EnduranceSettings(Path.of(""), Path.of(""), 0, 1, EnduranceSettings.DEFAULT_CYCLES, phases, false);
+        EnduranceSettings year = new EnduranceSettings(
+                new SoakRun(0, Path.of("")),
+                Path.of(""),
+                Path.of(""),
+                1,
+                EnduranceSettings.DEFAULT_CYCLES,
+                phases,
+                false);
         long sessions = 0;
         long elections = 0;
         for (Phase phase : phases) {

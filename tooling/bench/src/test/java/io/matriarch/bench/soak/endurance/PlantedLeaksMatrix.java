@@ -3,6 +3,8 @@ package io.matriarch.bench.soak.endurance;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.bench.soak.framework.SoakRun;
+import io.matriarch.bench.soak.framework.Verdict;
 import io.matriarch.harness.ensemble.Installation;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -22,26 +24,25 @@ class PlantedLeaksMatrix {
     @Test
     void theCheck_findsEachPlantedLeak_andNoOther(@TempDir Path work) throws IOException {
         EnduranceSettings settings = new EnduranceSettings(
+                new SoakRun(new SplittableRandom().nextInt(Integer.MAX_VALUE), work.toRealPath()),
                 tarball(),
                 Path.of("target", "planted-leaks"),
-                new SplittableRandom().nextInt(Integer.MAX_VALUE),
                 0.005,
                 EnduranceSettings.DEFAULT_CYCLES,
                 Set.of(Phase.STEADY),
                 true);
 
-        EnduranceReport report =
-                new EnduranceRun(settings, work.toRealPath(), new PrintWriter(System.out, true, UTF_8)).run();
+        EnduranceReport report = new EnduranceRun(settings, new PrintWriter(System.out, true, UTF_8)).run();
 
         List<String> planted = new ArrayList<>();
         PlantedLeaks.AGENTS.forEach((measure, subject) -> planted.add(measure + " of " + subject));
-        Deployment.SERVERS.forEach(server -> planted.add(Measure.METRIC_SERIES + " of server " + server));
+        DeployedEnsemble.SERVERS.forEach(server -> planted.add(Measure.METRIC_SERIES + " of server " + server));
         assertThat(report.failure()).isNull();
         assertThat(report.leaks())
                 .map(leak -> leak.measure() + " of " + leak.subject())
                 .containsExactlyInAnyOrderElementsOf(planted);
         assertThat(report.leaks()).map(Growth::measure).contains(Measure.values());
-        assertThat(report.result()).isEqualTo(EnduranceReport.Result.FAILED);
+        assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
     }
 
     private static Path tarball() throws IOException {

@@ -2,6 +2,8 @@ package io.matriarch.bench.soak.recipes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.bench.soak.framework.Fault;
+import io.matriarch.bench.soak.framework.SoakRun;
 import io.matriarch.harness.ensemble.Flavor;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,14 +16,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ProgressReportTest {
     private static final ProgressSettings SETTINGS =
-            new ProgressSettings(7, Flavor.APACHE, 3, Duration.ofSeconds(6), null, Path.of("unused"));
+            new ProgressSettings(new SoakRun(7, Path.of("unused")), Flavor.APACHE, 3, Duration.ofSeconds(6), null);
 
     @ParameterizedTest
     @CsvSource({"WORKS, 0, 2.5", "REPORTS, 0, reports", "INCONCLUSIVE, 3, ?", "VIOLATION, 1, FAILED"})
     void worstCase_decidesTheCellAndTheExitCode(Outcome.Verdict verdict, int exitCode, String cell) {
         ProgressReport report = new ProgressReport(
                 SETTINGS, List.of(result(1, Outcome.Verdict.WORKS, 1000), result(2, verdict, 2500)), Map.of());
-        assertThat(report.exitCode()).isEqualTo(exitCode);
+        assertThat(report.verdict().exitCode()).isEqualTo(exitCode);
         assertThat(report.text()).containsPattern("\njob +" + Pattern.quote(cell) + "\n");
     }
 
@@ -41,7 +43,7 @@ class ProgressReportTest {
         ProgressReport report = new ProgressRun(SETTINGS, 1, 1, line -> {})
                 .run(Map.of(Fault.RESTORE, List.of(new Deployment(Recipe.JOB, 1))));
         assertThat(report.text()).contains("not applicable: restore");
-        assertThat(report.exitCode()).isEqualTo(3);
+        assertThat(report.verdict().exitCode()).isEqualTo(3);
     }
 
     @ParameterizedTest
@@ -60,7 +62,7 @@ class ProgressReportTest {
                 new CaseResult(Fault.KILL_FOLLOWER, new Deployment(recipe, 2), "", lost, new LeaseCount(2, 1, 1)),
                 new CaseResult(Fault.KILL_FOLLOWER, new Deployment(recipe, 5), "", lost, new LeaseCount(5, 3, 2)));
         ProgressReport report = new ProgressReport(SETTINGS, results, Map.of());
-        assertThat(report.exitCode()).isEqualTo(exitCode);
+        assertThat(report.verdict().exitCode()).isEqualTo(exitCode);
         assertThat(report.text()).contains("3/7 (4)", "lost 3 of 7");
         assertThat(report.text().contains("VIOLATION")).isEqualTo(exitCode == 1);
     }
@@ -73,7 +75,7 @@ class ProgressReportTest {
                 new CaseResult(Fault.KILL_LEADER, job, "", Outcome.inconclusive(""), new LeaseCount(1, 1, 1));
         CaseResult second = new CaseResult(Fault.KILL_LEADER, job, "", kept, new LeaseCount(1, 1, 0));
         ProgressReport report = new ProgressReport(SETTINGS, List.of(first.followedBy(second)), Map.of());
-        assertThat(report.exitCode()).isZero();
+        assertThat(report.verdict().exitCode()).isZero();
         assertThat(report.text()).contains("lost 1 of 2");
     }
 

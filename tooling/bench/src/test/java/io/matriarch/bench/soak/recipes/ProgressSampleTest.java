@@ -3,6 +3,8 @@ package io.matriarch.bench.soak.recipes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.matriarch.bench.soak.framework.SoakRun;
+import io.matriarch.bench.soak.framework.Verdict;
 import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.ensemble.Installation;
 import io.matriarch.junit.ReleaseTier;
@@ -26,11 +28,12 @@ class ProgressSampleTest {
         Installation.prepare(System.out::println);
         long seed = Long.getLong("matriarch.seed", 1);
         ProgressSettings settings =
-                new ProgressSettings(seed, Flavor.MATRIARCH, 3, Duration.ofSeconds(6), null, directory);
+                new ProgressSettings(new SoakRun(seed, directory), Flavor.MATRIARCH, 3, Duration.ofSeconds(6), null);
 
         ProgressReport report = new ProgressRun(settings, 1, 1, System.out::println).run(ProgressRun.samplePlan(seed));
 
         assertThat(report.with(Outcome.Verdict.VIOLATION)).as(report.text()).isEmpty();
-        assumeTrue(report.exitCode() == 0, report::text); // inconclusive: skipped, neither passed nor failed
+        assumeTrue(
+                report.verdict() == Verdict.PASSED, report::text); // inconclusive: skipped, neither passed nor failed
     }
 }

@@ -1,7 +1,9 @@
 package io.matriarch.bench.soak.endurance;
 
+import io.matriarch.bench.soak.framework.Checks;
+import io.matriarch.bench.soak.framework.FaultyEnsemble;
+import io.matriarch.bench.soak.framework.SoakProcess;
 import io.matriarch.harness.ensemble.FreePorts;
-import io.matriarch.harness.process.ChildProcess;
 import io.matriarch.harness.process.ExitCleanup;
 import io.matriarch.harness.process.ProcessCommand;
 import java.io.IOException;
@@ -14,35 +16,33 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Three servers on loopback addresses, from the tarball's {@code init} and {@code deploy}, and a following backup. Has the operator's
  * commands, and the locations of the processes and their files.
  */
-final class Deployment implements AutoCloseable {
+final class DeployedEnsemble extends FaultyEnsemble {
     static final List<Integer> SERVERS = List.of(1, 2, 3);
 
     /** The only setting that differs from those of init. The purge is daily, and a day of this year takes a few seconds. */
     static final String PURGE_SETTING = "autopurge.purgeInterval=10s";
 
     private static final Duration COMMAND_TIMEOUT = Duration.ofMinutes(10);
-    private static final ObjectMapper JSON =
-            JsonMapper.builderWithJackson2Defaults().build();
 
     private final Path directory;
     private final int clientPort = FreePorts.next();
     private final int adminPort = FreePorts.next();
     private final int backupMetricsPort = FreePorts.next();
-    private @Nullable ChildProcess backup;
+    private @Nullable SoakProcess backup;
 
-    Deployment(Path directory) {
+    DeployedEnsemble(Path directory) {
         this.directory = directory;
         ExitCleanup.afterProcesses(this::close);
     }
@@ -64,10 +64,12 @@ final class Deployment implements AutoCloseable {
         matriarch("deploy --yes", "--package", tarball.toString(), "--from-backup", seedData.toString());
         matriarch("app add fleet");
         // Each renewal would restart a backup from "init --backup", and so reset its leaks.
-        backup = command("backup --context ensemble/backup --follow --metrics 127.0.0.1:" + backupMetricsPort)
-                .arguments("--to", backupHome().resolve("data").toString())
-                .outputTo(Files.createDirectories(backupHome().resolve("logs")).resolve("backup.log"))
-                .start();
+        ProcessCommand follow = command(
+                        "backup --context ensemble/backup --follow --metrics 127.0.0.1:" + backupMetricsPort)
+                .arguments("--to", backupHome().resolve("data").toString());
+        backup = new SoakProcess(
+                "backup", follow, Files.createDirectories(backupHome().resolve("logs")));
+        backup.start();
     }
 
     /** Adds a line to each zoo.cfg, with a rolling restart. */
@@ -75,11 +77,13 @@ final class Deployment implements AutoCloseable {
         Path file = directory.resolve("ensemble/ensemble.json");
         JsonNode description = readJson(file);
         description.required("blueprint").withArrayProperty("settings").add(line);
-        Files.write(file, JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(description));
+        Files.write(file, JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsBytes(description));
         matriarch("deploy --yes");
     }
 
-    void rollingRestart() {
+    /** The command restarts all servers, in its own order. */
+    @Override
+    protected void restartInTurn(List<Integer> servers) {
         String home = "ensemble/local/{host}";
         matriarch(
                 "ensemble rolling-restart --context ensemble/admin --restart-command",
@@ -101,26 +105,33 @@ final class Deployment implements AutoCloseable {
         matriarch("backup --verify", backupHome().resolve("data").toString());
     }
 
-    void kill(int server) throws IOException {
+    @Override
+    protected Optional<ProcessHandle> process(int server) throws IOException {
         Path pidFile = serverPidFile(server);
         if (Files.notExists(pidFile)) {
-            return;
+            return Optional.empty();
         }
-        long pid = serverPid(server);
         // The ID of a process that has died may belong to another one by now.
-        ProcessHandle.of(pid)
-                .filter(process -> process.info().commandLine().orElse("").contains(directory.toString()))
-                .ifPresent(process -> {
-                    process.destroyForcibly();
-                    // An orphan can remain a zombie, which has no command.
-                    Checks.await(
-                            "process " + pid + " has exited",
-                            () -> process.info().command().isEmpty());
-                });
-        Files.delete(pidFile);
+        return ProcessHandle.of(Long.parseLong(Files.readString(pidFile).strip()))
+                .filter(process -> process.info().commandLine().orElse("").contains(directory.toString()));
     }
 
-    void start(int server) {
+    @Override
+    protected void kill(List<Integer> servers) throws IOException {
+        for (int server : servers) {
+            process(server).ifPresent(process -> {
+                process.destroyForcibly();
+                // An orphan can remain a zombie, which has no command.
+                Checks.await(
+                        "process " + process.pid() + " has exited",
+                        () -> process.info().command().isEmpty());
+            });
+            Files.deleteIfExists(serverPidFile(server));
+        }
+    }
+
+    @Override
+    protected void start(int server) {
         Path home = serverHome(server);
         execute(program(
                         "setsid",
@@ -134,7 +145,8 @@ final class Deployment implements AutoCloseable {
         return new InetSocketAddress(host(server), clientPort);
     }
 
-    String connectString() {
+    @Override
+    public String connectString() {
         return SERVERS.stream().map(server -> host(server) + ":" + clientPort).collect(Collectors.joining(","));
     }
 
@@ -166,10 +178,6 @@ final class Deployment implements AutoCloseable {
         return directory.resolve("software/lib/matriarch.jar");
     }
 
-    long serverPid(int server) throws IOException {
-        return Long.parseLong(Files.readString(serverPidFile(server)).strip());
-    }
-
     long backupPid() {
         return Objects.requireNonNull(backup).pid();
     }
@@ -185,7 +193,7 @@ final class Deployment implements AutoCloseable {
 
     private static JsonNode readJson(Path file) throws IOException {
         try {
-            return JSON.readTree(Files.readAllBytes(file));
+            return JsonMapper.shared().readTree(Files.readAllBytes(file));
         } catch (JacksonException e) {
             throw new IOException(file + " is not JSON", e);
         }
@@ -197,9 +205,7 @@ final class Deployment implements AutoCloseable {
             backup.close();
         }
         try {
-            for (int server : SERVERS) {
-                kill(server);
-            }
+            kill(SERVERS);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,8 +1,8 @@
-package io.matriarch.bench.soak.recipes;
+package io.matriarch.bench.soak.framework;
 
 import io.matriarch.harness.ensemble.ServerProcess;
+import io.matriarch.harness.proxy.ClientProxy;
 import io.matriarch.harness.proxy.StreamInterceptor;
-import io.matriarch.harness.proxy.TcpProxy;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,30 +27,30 @@ final class Partition implements AutoCloseable {
 
     private record Link(int from, int to) {}
 
-    private final Map<Link, TcpProxy> quorumLinks = new HashMap<>();
-    private final Map<Link, TcpProxy> electionLinks = new ConcurrentHashMap<>();
-    private final Map<Integer, TcpProxy> clientLinks = new LinkedHashMap<>();
-    private final List<TcpProxy> dropping = new ArrayList<>();
+    private final Map<Link, ClientProxy> quorumLinks = new HashMap<>();
+    private final Map<Link, ClientProxy> electionLinks = new ConcurrentHashMap<>();
+    private final Map<Integer, ClientProxy> clientLinks = new LinkedHashMap<>();
+    private final List<ClientProxy> dropping = new ArrayList<>();
 
     /** Rewrites the configuration of a server that has not started, so that it reaches each peer through its own proxies. */
-    void add(ServerProcess server) throws IOException {
-        Path config = FaultyEnsemble.config(server);
+    void add(ServerProcess server, Path config) throws IOException {
+
         Files.writeString(config, MEMBER.matcher(Files.readString(config)).replaceAll(member -> {
             Link link = new Link(server.sid(), Integer.parseInt(member.group(1)));
             if (link.from() == link.to()) {
                 return member.group();
             }
-            TcpProxy quorum = new TcpProxy(Integer.parseInt(member.group(2)));
-            TcpProxy election = new TcpProxy(Integer.parseInt(member.group(3)), () -> greetingOn(link));
+            ClientProxy quorum = ClientProxy.raw(Integer.parseInt(member.group(2)));
+            ClientProxy election = ClientProxy.raw(Integer.parseInt(member.group(3)), () -> greetingOn(link));
             quorumLinks.put(link, quorum);
             electionLinks.put(link, election);
             return "server." + link.to() + "=" + quorum.connectString() + ":" + election.port();
         }));
-        clientLinks.put(server.sid(), new TcpProxy(server.clientAddress().getPort()));
+        clientLinks.put(server.sid(), ClientProxy.raw(server.clientAddress().getPort()));
     }
 
     private StreamInterceptor greetingOn(Link link) {
-        TcpProxy back = Objects.requireNonNull(electionLinks.get(new Link(link.to(), link.from())));
+        ClientProxy back = Objects.requireNonNull(electionLinks.get(new Link(link.to(), link.from())));
         return new ReturnAddress(back.connectString());
     }
 
@@ -76,12 +76,12 @@ final class Partition implements AutoCloseable {
 
     /** Returns the addresses for clients that {@link #cutFromClients} affects. */
     String connectString() {
-        return clientLinks.values().stream().map(TcpProxy::connectString).collect(Collectors.joining(","));
+        return clientLinks.values().stream().map(ClientProxy::connectString).collect(Collectors.joining(","));
     }
 
     /** Separates these servers from the others. They still reach one another. */
     void cutFromPeers(List<Integer> sids) {
-        for (Map<Link, TcpProxy> links : List.of(quorumLinks, electionLinks)) {
+        for (Map<Link, ClientProxy> links : List.of(quorumLinks, electionLinks)) {
             links.forEach((link, proxy) -> {
                 if (sids.contains(link.from()) != sids.contains(link.to())) {
                     drop(proxy);
@@ -94,20 +94,20 @@ final class Partition implements AutoCloseable {
         sids.forEach(sid -> drop(Objects.requireNonNull(clientLinks.get(sid))));
     }
 
-    private void drop(TcpProxy proxy) {
+    private void drop(ClientProxy proxy) {
         proxy.dropTraffic();
         dropping.add(proxy);
     }
 
     void heal() {
-        dropping.forEach(TcpProxy::heal);
+        dropping.forEach(ClientProxy::heal);
         dropping.clear();
     }
 
     @Override
     public void close() {
-        quorumLinks.values().forEach(TcpProxy::close);
-        electionLinks.values().forEach(TcpProxy::close);
-        clientLinks.values().forEach(TcpProxy::close);
+        quorumLinks.values().forEach(ClientProxy::close);
+        electionLinks.values().forEach(ClientProxy::close);
+        clientLinks.values().forEach(ClientProxy::close);
     }
 }

@@ -1,4 +1,4 @@
-package io.matriarch.bench.soak.recipes;
+package io.matriarch.bench.soak.framework;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -21,18 +21,18 @@ import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /** Reads, writes and deletes znodes with ZooKeeper's plain client, independently of the library under test. Thread-safe. */
-final class Operator implements AutoCloseable {
+public final class Operator implements AutoCloseable {
     private final Duration timeout;
     private String servers;
     private @Nullable ZooKeeper client;
 
-    Operator(String servers, Duration timeout) {
+    public Operator(String servers, Duration timeout) {
         this.servers = servers;
         this.timeout = timeout;
     }
 
     /** Uses a new session on these servers from now on, so that the pauses of a reconnecting client do not count against a recipe. */
-    synchronized void moveTo(String serving) {
+    public synchronized void moveTo(String serving) {
         close();
         servers = serving;
     }
@@ -48,7 +48,7 @@ final class Operator implements AutoCloseable {
         return client;
     }
 
-    Optional<String> content(String path) throws KeeperException, InterruptedException {
+    public Optional<String> content(String path) throws KeeperException, InterruptedException {
         try {
             return Optional.of(new String(client().getData(path, false, null), UTF_8));
         } catch (KeeperException.NoNodeException e) {
@@ -57,7 +57,7 @@ final class Operator implements AutoCloseable {
     }
 
     /** Waits for an ephemeral znode, and returns the ID of its session. */
-    long awaitOwner(String path) throws KeeperException, InterruptedException {
+    public long awaitOwner(String path) throws KeeperException, InterruptedException {
         long deadlineNanos = System.nanoTime() + timeout.multipliedBy(5).toNanos();
         while (System.nanoTime() - deadlineNanos < 0) {
             Stat stat = client().exists(path, false);
@@ -70,7 +70,7 @@ final class Operator implements AutoCloseable {
     }
 
     /** Returns the names of the children, or none if the znode is missing. */
-    List<String> children(String path) throws KeeperException, InterruptedException {
+    public List<String> children(String path) throws KeeperException, InterruptedException {
         try {
             return client().getChildren(path, false);
         } catch (KeeperException.NoNodeException e) {
@@ -79,7 +79,7 @@ final class Operator implements AutoCloseable {
     }
 
     /** Returns the paths of all descendants, parents first. */
-    List<String> descendants(String path) throws KeeperException, InterruptedException {
+    public List<String> descendants(String path) throws KeeperException, InterruptedException {
         List<String> found = new ArrayList<>();
         for (String child : children(path)) {
             found.add(path + "/" + child);
@@ -89,7 +89,7 @@ final class Operator implements AutoCloseable {
     }
 
     /** Sets the content of a znode. Creates it and its ancestors if they are missing. */
-    void write(String path, String content) throws KeeperException, InterruptedException {
+    public void write(String path, String content) throws KeeperException, InterruptedException {
         try {
             client().setData(path, content.getBytes(UTF_8), -1);
         } catch (KeeperException.NoNodeException e) {
@@ -105,7 +105,7 @@ final class Operator implements AutoCloseable {
      * Deletes a znode with its descendants in one transaction, because a recipe can recreate children faster than they are deleted one by
      * one. Returns false if the znode was missing or its descendants changed meanwhile.
      */
-    boolean deleteAll(String path) throws KeeperException, InterruptedException {
+    public boolean deleteAll(String path) throws KeeperException, InterruptedException {
         try {
             return delete(List.of(path));
         } catch (KeeperException.NotEmptyException hasChildren) {
@@ -130,7 +130,7 @@ final class Operator implements AutoCloseable {
     }
 
     /** Reports each change of a znode and its descendants, on the client's event thread. */
-    void watchTree(String path, Watcher watcher) throws KeeperException, InterruptedException {
+    public void watchTree(String path, Watcher watcher) throws KeeperException, InterruptedException {
         client().addWatch(path, watcher, AddWatchMode.PERSISTENT_RECURSIVE);
     }
 
