@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Stores results in a directory, one JSON file per run, so that an interrupted report can resume. */
@@ -55,7 +56,10 @@ public final class ResultStore {
 
     private static ExperimentResult read(Path file) throws IOException {
         try {
-            return JsonMapper.shared().readValue(Files.readAllBytes(file), ExperimentResult.class);
+            return JsonMapper.shared()
+                    .readerFor(ExperimentResult.class)
+                    .with(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+                    .readValue(Files.readAllBytes(file));
         } catch (JacksonException e) {
             throw new IOException(
                     "Cannot read the result " + file + " (" + e.getOriginalMessage() + "): use a new directory.", e);
