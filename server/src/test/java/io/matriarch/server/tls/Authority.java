@@ -130,6 +130,6 @@ final class Authority implements AutoCloseable {
         } else {
             question = exchange.getRequestBody().readAllBytes();
         }
-        return OcspAnswer.to(question, revoked, ca);
+        return ca.ocspResponse(question, revoked);
     }
 }

@@ -1,4 +1,4 @@
-/** Test keys and certificates, generated in process with the JDK only, because keytool takes a JVM start for each. */
+/** Test keys and certificates, generated in process, because keytool takes a JVM start for each. */
 @NullMarked
 package io.matriarch.harness.tls;
 

@@ -23,6 +23,14 @@ class TestIdentityTest {
     }
 
     @Test
+    void certificateWithoutSubject_hasCriticalNames() {
+        X509Certificate issued =
+                root.issueWithoutSubject("uri:spiffe://example.com/app").certificate();
+        assertThat(issued.getSubjectX500Principal().getName()).isEmpty();
+        assertThat(issued.getCriticalExtensionOIDs()).containsExactly("2.5.29.17");
+    }
+
+    @Test
     void certificateWithoutExtensions_isValid() {
         assertThat(TestIdentity.selfSigned("zk").certificate().getNonCriticalExtensionOIDs())
                 .isNull();
