@@ -9,7 +9,6 @@ import io.matriarch.server.http.BlockingWork;
 import io.matriarch.server.http.HttpAnswer;
 import io.matriarch.server.http.HttpHandler;
 import io.matriarch.server.http.HttpRequest;
-import io.matriarch.server.internal.Internal;
 import io.matriarch.server.internal.inspection.CallerAccess;
 import io.matriarch.server.json.Json;
 import io.matriarch.server.metrics.PrometheusText;
@@ -86,7 +85,6 @@ public final class AdminPort implements HttpHandler {
     }
 
     /** Creates a handler that identifies callers with {@code certificates} and {@code members}, unless they are null. */
-    @Internal
     public AdminPort(
             AdminSettings settings, @Nullable CallerCertificates certificates, @Nullable MemberCertificates members) {
         this.members = members;
@@ -114,7 +112,6 @@ public final class AdminPort implements HttpHandler {
     }
 
     /** Responds to a scrape on the metrics port, which identifies its callers as this port does. */
-    @Internal
     public CompletableFuture<HttpAnswer> answerOnMetricsPort(HttpRequest request) {
         AskedServer running = server;
         return identified(request, running, () -> scrape(request, running));
@@ -314,14 +311,12 @@ public final class AdminPort implements HttpHandler {
     }
 
     /** Returns a filter for the paths that a caller could discover as a client, or with the word {@code busy}, without isolation. */
-    @Internal
     public static Predicate<String> visiblePaths(
             ServerConfig config, DataTree tree, InetAddress address, List<Id> identities) {
         return senderOfWord(config, tree, address, identities).visiblePaths(tree, "busy");
     }
 
     /** Returns the names that a four-letter word may show to its caller, without isolation. */
-    @Internal
     public static VisibleNames visibleNames(
             ServerConfig config, DataTree tree, InetAddress address, List<Id> identities) {
         return senderOfWord(config, tree, address, identities).visibleNames(tree);
@@ -335,7 +330,6 @@ public final class AdminPort implements HttpHandler {
     }
 
     /** Returns why a local caller without credentials may not run a command that ZooKeeper would run, or null if it may run all. */
-    @Internal
     public static @Nullable String whyRestricted(ServerConfig config, DataTree tree) {
         AdminCaller caller = new AdminCaller(config, tree::isolation, "127.0.0.1", true).withAddress();
         String reason = caller.whyNotReadAll(tree);
@@ -346,7 +340,6 @@ public final class AdminPort implements HttpHandler {
     }
 
     /** Returns the size of the largest tree that {@code restore} accepts. */
-    @Internal
     public static long restoreLimitBytes(long heapBytes, long treeLimitBytes) {
         MemoryBudget budget = new MemoryBudget(heapBytes, MemoryBudget.NO_LIMIT);
         return Math.min(budget.usableBytes() - budget.minBufferBytes() / 2, treeLimitBytes) + budget.reserveBytes();

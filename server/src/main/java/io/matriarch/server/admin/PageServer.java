@@ -3,7 +3,6 @@ package io.matriarch.server.admin;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.history.ChangeHistory;
 import io.matriarch.server.history.HistoryPage;
-import io.matriarch.server.internal.Internal;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Id;
 import io.matriarch.wire.Zxid;
@@ -28,13 +27,11 @@ public interface PageServer {
         private static final String ISSUED = ":issued";
 
         /** Wraps an identity that the admin port has verified. */
-        @Internal
         public static Proof of(Id verified) {
             return new Proof(VERIFIED + verified.scheme(), String.valueOf(verified.id()));
         }
 
         /** Accompanies the identities of a certificate whose validity starts at this Unix time. */
-        @Internal
         public static Proof issuedAt(long seconds) {
             return of(new Id(ISSUED, Long.toString(seconds)));
         }
@@ -46,7 +43,6 @@ public interface PageServer {
         }
 
         /** Returns the identity from {@link #of}, or null if this is a credential to verify. */
-        @Internal
         public @Nullable Id verified() {
             return scheme.startsWith(VERIFIED) ? new Id(scheme.substring(VERIFIED.length()), secret) : null;
         }
@@ -71,57 +67,47 @@ public interface PageServer {
     HostPort clientAddress();
 
     /** The private address and the session password with which a session gets its caller's verified identities. */
-    @Internal
     record SessionRoute(HostPort address, Bytes password) {}
 
     /** Returns how to open a session for {@code caller}, or null if a plaintext connection to {@link #clientAddress} is enough. */
-    @Internal
     default @Nullable SessionRoute route(List<Proof> caller) {
         return null;
     }
 
     /** Returns the address under which the console lists this server. It differs from those of the other members. */
-    @Internal
     default HostPort listedAddress() {
         return clientAddress();
     }
 
     /** The request that runs a four-letter word on another member, and sockets that identify this server to it. */
-    @Internal
     record MemberRoute(URI uri, SSLSocketFactory sockets) {}
 
     /** Returns how to run {@code word} on the member at {@code host}, or null if members cannot identify each other. */
-    @Internal
     default @Nullable MemberRoute memberRoute(String host, String word) {
         return null;
     }
 
     /** Whether {@code caller} may see {@code cons} and {@code dump}, which {@link #answerWord} runs regardless of the whitelist. */
-    @Internal
     default boolean mayListSessions(List<Proof> caller) {
         return mayMonitor(caller);
     }
 
     /** Whether {@link #clientAddress} accepts only TLS. */
-    @Internal
     default boolean isTlsOnly() {
         return false;
     }
 
     /** Whether the server has {@code matriarch.isolation}. */
-    @Internal
     default boolean isolates() {
         return false;
     }
 
     /** Whether the isolation policy lets {@code caller} see the sessions and addresses of all clients. */
-    @Internal
     default boolean mayMonitor(List<Proof> caller) {
         return !isolates();
     }
 
     /** Runs a four-letter word without a connection. The lists of clients are complete, so show them only after {@link #mayMonitor}. */
-    @Internal
     default CompletableFuture<String> answerWord(String word) {
         return CompletableFuture.failedFuture(
                 new UnsupportedOperationException("this server has no four-letter words"));
@@ -139,13 +125,11 @@ public interface PageServer {
     CompletableFuture<ChangeHistory.Page> changes(List<Proof> caller, String path, ChangeHistory.Position from);
 
     /** Returns the newest changes to {@code path} and its descendants that {@code caller} is allowed to see, up to {@code until} or now. */
-    @Internal
     default CompletableFuture<HistoryPage> history(List<Proof> caller, String path, @Nullable Zxid until) {
         return CompletableFuture.failedFuture(new UnsupportedOperationException("this server keeps no history"));
     }
 
     /** Returns the data that a transaction wrote to {@code path}, or null if there is no such write that {@code caller} may see. */
-    @Internal
     default CompletableFuture<@Nullable Bytes> dataAt(List<Proof> caller, String path, Zxid zxid) {
         return CompletableFuture.failedFuture(new UnsupportedOperationException("this server keeps no history"));
     }

@@ -6,7 +6,6 @@ import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.port.RequestSize;
 import io.matriarch.core.request.ClientStats;
-import io.matriarch.server.internal.Internal;
 import io.matriarch.server.internal.inspection.ConnectionStatus;
 import io.matriarch.server.internal.load.ConnectionLoad;
 import io.matriarch.server.internal.words.FourLetterWords;
@@ -188,7 +187,6 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
     }
 
     /** Reads the request that waits for the core's admission. */
-    @Internal
     public void admit() {
         if (reader != null) {
             reader.admitted();
@@ -220,7 +218,6 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
     }
 
     /** Closes the connection at once and frees its unsent output. The core receives no further events for it. */
-    @Internal
     public void abort() {
         forget();
         closeNow();
@@ -378,7 +375,6 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
     }
 
     @Override
-    @Internal
     public int readLimitBytes() {
         if (phase == Phase.CLOSING) {
             return Integer.MAX_VALUE;

@@ -12,7 +12,6 @@ import io.matriarch.core.session.SessionPasswords;
 import io.matriarch.server.config.CertificateKeys;
 import io.matriarch.server.config.ClientTlsSettings;
 import io.matriarch.server.config.ServerConfig;
-import io.matriarch.server.internal.Internal;
 import io.matriarch.server.internal.inspection.CallerAccess;
 import io.matriarch.server.internal.inspection.ConnectionStatus;
 import io.matriarch.server.internal.inspection.VisibleEntries;
@@ -203,7 +202,6 @@ public final class ClientPort {
     }
 
     /** Opens a loopback port that admits only the holders of {@code tickets}, and returns its number. */
-    @Internal
     public CompletableFuture<Integer> openForConsole(NameLookup names, ConsoleTickets tickets) {
         Consumer<Channel> accepted = channel -> {
             ClientLink link =
@@ -221,13 +219,11 @@ public final class ClientPort {
     }
 
     /** Moves the TLS port to {@code address}, or opens it there. The server must have keys for clients. */
-    @Internal
     public void moveSecure(NameLookup names, HostPort address) {
         secure.move(names, address);
     }
 
     /** Closes the TLS port or the plaintext port for good, with its connections. */
-    @Internal
     public void remove(boolean isSecure) {
         (isSecure ? secure : clear).remove();
         connections.copy().stream()
@@ -495,7 +491,6 @@ public final class ClientPort {
     }
 
     /** Closes {@code percentage} percent of the connections, but not their sessions, and returns their number. */
-    @Internal
     public CompletableFuture<Integer> shed(int percentage) {
         return ConnectionShedder.shed(connections.copy(), percentage, nextTurn);
     }
@@ -544,7 +539,6 @@ public final class ClientPort {
      * Runs a four-letter word without arguments for a caller in this process. The whitelist applies as to an operator. The caller is
      * anonymous, but gets the {@linkplain FourLetterWords#listsClients lists of clients} in full, and must decide who may see them.
      */
-    @Internal
     public CompletableFuture<String> answerWord(String word) {
         CompletableFuture<String> response = new CompletableFuture<>();
         words.tryHandle(
@@ -634,7 +628,6 @@ public final class ClientPort {
     }
 
     /** Returns the heap use that one connection counts toward the limit of all connections. */
-    @Internal
     public static int connectionHeapBytes(boolean isSecure) {
         return ConnectedClients.heapBytesOf(isSecure);
     }

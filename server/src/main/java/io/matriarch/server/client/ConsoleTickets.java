@@ -1,7 +1,6 @@
 package io.matriarch.server.client;
 
 import io.matriarch.core.session.SessionPasswords;
-import io.matriarch.server.internal.Internal;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Id;
 import io.matriarch.wire.JuteReader;
@@ -29,7 +28,6 @@ import org.jspecify.annotations.Nullable;
  * key to present it. It sends a ticket instead: a secret of this process, followed by the caller's identities. The ticket replaces the
  * session password, which is the only credential that ZooKeeper's client sends before it has a session. Thread-safe.
  */
-@Internal
 public final class ConsoleTickets {
     private static final int SECRET_BYTES = 32;
     private static final int MAX_FRAME_BYTES = 16 << 10;

@@ -1,7 +1,6 @@
 package io.matriarch.server.history;
 
 import io.matriarch.core.port.LogEntry;
-import io.matriarch.server.internal.Internal;
 import io.matriarch.storage.FileSystem;
 import io.matriarch.storage.PastLog;
 import io.matriarch.storage.StorageOptions;
@@ -116,7 +115,6 @@ public final class ChangeHistory {
     }
 
     /** Like {@link #read}, for a reader whose access also depends on the path of a znode. */
-    @Internal
     public Page readFor(String path, Position from, Zxid upTo, BiPredicate<String, List<Acl>> mayRead)
             throws IOException {
         Part part = part(path, from, upTo, false);
@@ -139,7 +137,6 @@ public final class ChangeHistory {
      * Returns the data that a committed transaction last wrote to {@code path}. Returns null if the log has no such write, or if the
      * znode's ACL at that time did not allow the reader to read it.
      */
-    @Internal
     public @Nullable Bytes dataAt(String path, Zxid zxid, Predicate<List<Acl>> mayRead) throws IOException {
         Position before = new Position(zxid, 0);
         Found last = part(path, before, zxid, false).found.stream()

@@ -1,6 +1,5 @@
 package io.matriarch.server.history;
 
-import io.matriarch.server.internal.Internal;
 import io.matriarch.wire.Zxid;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  * @param gaps the zxids, newest first, up to which some changes in this page's range are unknown
  * @param clients the session record's entries for the sessions in {@code changes}; null if the reader may not see them
  */
-@Internal
 public record HistoryPage(
         List<ZnodeChange> changes,
         @Nullable Zxid older,

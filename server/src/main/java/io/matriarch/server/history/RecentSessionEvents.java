@@ -2,14 +2,12 @@ package io.matriarch.server.history;
 
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.server.history.SessionEvent.Kind;
-import io.matriarch.server.internal.Internal;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
 /** Keeps the latest event of each kind for recent sessions, in memory. Used on the event loop, where the core traces these events. */
-@Internal
 public final class RecentSessionEvents {
     /** About 1 MB. */
     private static final int MAX_EVENTS = 3_000;

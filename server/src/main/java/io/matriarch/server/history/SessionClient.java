@@ -1,6 +1,5 @@
 package io.matriarch.server.history;
 
-import io.matriarch.server.internal.Internal;
 import io.matriarch.wire.Zxid;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -19,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  * @param address the client's IP address
  * @param users the authenticated users, each as {@code scheme:name}
  */
-@Internal
 public record SessionClient(long sessionId, Zxid after, int xid, long timeMillis, String address, List<String> users) {
     private static final int FIXED_FIELDS = 5;
     private static final int HEX = 16;

@@ -1,7 +1,5 @@
 package io.matriarch.server.history;
 
-import io.matriarch.server.internal.Internal;
-
 /**
  * A fact about a session that one server has logged, and that no transaction contains.
  *
@@ -9,7 +7,6 @@ import io.matriarch.server.internal.Internal;
  * @param client the client's address, which its identity may follow in parentheses; empty if unknown
  * @param connection how the client's connection ended, or that it was still open; empty if unknown
  */
-@Internal
 public record SessionEvent(Kind kind, long timeMillis, long server, String client, String connection) {
     /** The type of event. */
     public enum Kind {

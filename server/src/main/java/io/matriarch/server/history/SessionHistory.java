@@ -1,6 +1,5 @@
 package io.matriarch.server.history;
 
-import io.matriarch.server.internal.Internal;
 import io.matriarch.wire.Zxid;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +17,6 @@ import org.jspecify.annotations.Nullable;
  * @param searchedTo the newest zxid that the search saw
  * @param limitation why the search is incomplete; empty if it is complete
  */
-@Internal
 public record SessionHistory(
         State state,
         @Nullable Mark opened,

@@ -1,6 +1,5 @@
 package io.matriarch.server.history;
 
-import io.matriarch.server.internal.Internal;
 import io.matriarch.storage.InheritedOwner;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -22,7 +21,6 @@ import java.util.function.Consumer;
  * The record's two files. The newer one replaces the older one when it is full. Only their owner may read them, because a session id is
  * enough to take over a live session.
  */
-@Internal
 public final class SessionRecordFiles {
     /** The directory's name in dataDir. Compat: ZooKeeper reads only {@code version-2}, {@code myid} and a few other names there. */
     public static final String DIRECTORY = "session-record";

@@ -1,7 +1,6 @@
 package io.matriarch.server.history;
 
 import io.matriarch.core.port.SessionWriter;
-import io.matriarch.server.internal.Internal;
 import io.matriarch.wire.Id;
 import io.matriarch.wire.ServerId;
 import java.io.IOException;
@@ -25,7 +24,6 @@ import org.slf4j.LoggerFactory;
  * characters each, without passwords or hashes. The default size keeps 100,000 to 200,000 short entries. A size of 0 leaves existing
  * files in place. The files are not fsynced, and dropped entries cause one warning per hour.
  */
-@Internal
 public final class SessionRecorder {
     /** With the limits on users, the queue holds at most 16 million characters, and typically under 1 MB. */
     static final int MAX_QUEUED = 8_192;

@@ -3,7 +3,6 @@ package io.matriarch.server.history;
 import io.matriarch.server.history.SessionHistory.Ephemeral;
 import io.matriarch.server.history.SessionHistory.Mark;
 import io.matriarch.server.history.SessionHistory.State;
-import io.matriarch.server.internal.Internal;
 import io.matriarch.storage.FileSystem;
 import io.matriarch.storage.PastLog;
 import io.matriarch.storage.RealFileSystem;
@@ -33,7 +32,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Searches a data directory for one session, backward from snapshot to snapshot. The server may be running. Each instance runs once. */
-@Internal
 public final class SessionSearch {
     private static final int MAX_LISTED = 1_000;
 

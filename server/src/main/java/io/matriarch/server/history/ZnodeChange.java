@@ -1,6 +1,5 @@
 package io.matriarch.server.history;
 
-import io.matriarch.server.internal.Internal;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Permission;
@@ -29,7 +28,6 @@ import org.jspecify.annotations.Nullable;
  * @param data the new data of a create or setData
  * @param acl the new ACL of a create or setAcl
  */
-@Internal
 public record ZnodeChange(
         TxnHeader header,
         Operation operation,

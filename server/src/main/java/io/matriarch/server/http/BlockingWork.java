@@ -1,6 +1,5 @@
 package io.matriarch.server.http;
 
-import io.matriarch.server.internal.Internal;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -23,15 +22,12 @@ public final class BlockingWork {
     public static final Executor READER = threads("matriarch-http-reader", 1);
 
     /** For searches of the whole log, which take seconds and must not delay event streams. Runs one task at a time. */
-    @Internal
     public static final Executor SEARCHER = threads("matriarch-http-searcher", 1);
 
     /** For formatting lists of all connections or watches, which must not delay metrics. */
-    @Internal
     public static final Executor LISTER = threads("matriarch-lister", 2);
 
     /** For the four-letter words that measure the data directories, and that wait for as long as the disk hangs. */
-    @Internal
     public static final Executor DIRECTORIES = threads("matriarch-directories", 2);
 
     /** For small JSON responses, the first of which initializes the mapper. They must not wait for the large ones. */

@@ -1,12 +1,10 @@
 package io.matriarch.server.http;
 
-import io.matriarch.server.internal.Internal;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 
 /** Keeps uploads from using the disk space that the server needs for its transaction log. */
-@Internal
 public final class DiskReserve {
     /** The reserve is this much, or a tenth of a smaller disk. */
     private static final long MAX_RESERVE_BYTES = 256L << 20;

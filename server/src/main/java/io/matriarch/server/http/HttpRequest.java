@@ -1,6 +1,5 @@
 package io.matriarch.server.http;
 
-import io.matriarch.server.internal.Internal;
 import io.matriarch.server.link.PeerCertificate;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Id;
@@ -86,7 +85,6 @@ public final class HttpRequest {
     }
 
     /** Returns the last value of a header, or null if it is absent. The name is case-insensitive. */
-    @Internal
     public @Nullable String lastHeader(String name) {
         List<String> values = headers.getAll(name);
         return values.isEmpty() ? null : values.get(values.size() - 1);
@@ -98,7 +96,6 @@ public final class HttpRequest {
     }
 
     /** Returns the address to which the client has connected. */
-    @Internal
     public InetSocketAddress local() {
         return local;
     }
@@ -109,25 +106,21 @@ public final class HttpRequest {
     }
 
     /** Returns the certificate chain that the client presented, which may be untrusted or empty. */
-    @Internal
     public List<X509Certificate> certificates() {
         return certificates;
     }
 
     /** Returns the verified identities of the client's certificate. They are empty until {@link #identify} is called. */
-    @Internal
     public List<Id> identities() {
         return identities;
     }
 
     /** Returns the Unix time at which the validity of the client's certificate starts, by which a revocation selects it. */
-    @Internal
     public long issuedSeconds() {
         return PeerCertificate.issuedSeconds(certificates.isEmpty() ? null : certificates.get(0));
     }
 
     /** Records the result of verifying {@link #certificates}. */
-    @Internal
     public void identify(List<Id> verified) {
         identities = List.copyOf(verified);
     }
@@ -170,7 +163,6 @@ public final class HttpRequest {
     }
 
     /** Returns the changing limit, in bytes, of a cache that a handler keeps between requests. Any thread may read it at any time. */
-    @Internal
     public LongSupplier cacheLimit() {
         return reservation::cacheBytes;
     }

@@ -1,6 +1,5 @@
 package io.matriarch.server.http;
 
-import io.matriarch.server.internal.Internal;
 import io.matriarch.server.link.Descriptors;
 import io.matriarch.server.link.Gate;
 import io.matriarch.server.link.Periodic;
@@ -58,7 +57,6 @@ public final class HttpServer {
 
     /** Makes the memory budgets follow the number of bytes that {@code available} reports. It is polled on the HTTP thread. */
     @SuppressWarnings("FutureReturnValueIgnored") // the budgets stay as they are if a poll fails
-    @Internal
     public void followMemory(Supplier<CompletableFuture<Long>> available) {
         Runnable poll = () -> available.get().thenAccept(this::limitMemory);
         transport.loop().execute(poll);

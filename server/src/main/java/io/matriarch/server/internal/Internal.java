@@ -7,11 +7,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a class or member that is public only for other packages of Matriarch. A marked class, its nested classes and every member that
- * takes or returns one of them can change in any release. Classes in a package named {@code internal} need no annotation.
- *
- * <p>A marked member can also change in any release, unless {@code public-api.txt} lists it. Listed members were released without this
- * annotation, and remain for compatibility.
+ * Marks a class or member in {@code server}, {@code server.auth} or {@code server.config} that is public only for other packages of
+ * Matriarch. It can change in any release, as can its nested classes and every member that takes or returns one of them. The server's
+ * other packages are internal as a whole, and need no annotation.
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)

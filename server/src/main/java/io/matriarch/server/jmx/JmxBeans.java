@@ -4,7 +4,6 @@ import io.matriarch.core.peer.PeerStatus;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.server.config.ServerConfig;
-import io.matriarch.server.internal.Internal;
 import io.matriarch.server.internal.inspection.MonitoredServer;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.election.PeerState;
@@ -38,7 +37,6 @@ import org.slf4j.LoggerFactory;
  * <p>The beans are registered shortly after JMX is first used, or ten seconds after startup at the latest. The list of beans follows a
  * change of role or membership after a quarter of a second.
  */
-@Internal
 public final class JmxBeans implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("io.matriarch.server.internal.monitoring.JmxBeans");
     private static final String DOMAIN = "org.apache.ZooKeeperService:";

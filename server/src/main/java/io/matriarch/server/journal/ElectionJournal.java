@@ -4,7 +4,6 @@ import io.matriarch.core.port.Now;
 import io.matriarch.core.port.Recovered;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.quorum.Configuration;
-import io.matriarch.server.internal.Internal;
 import io.matriarch.server.json.JsonLine;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.election.Notification;
@@ -128,7 +127,6 @@ public final class ElectionJournal {
      * Whether {@code dataDir} has a journal that concerns its database. A standalone server writes none. A journal that ends before a
      * young database was created is left over from an earlier one.
      */
-    @Internal
     public static boolean existsIn(Path dataDir) {
         File journal = dataDir.resolve(JournalFiles.DIRECTORY).toFile();
         File data = dataDir.resolve("version-2").toFile();

@@ -3,7 +3,6 @@ package io.matriarch.server.link;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.server.config.AddressReview;
 import io.matriarch.server.config.MemberConfig;
-import io.matriarch.server.internal.Internal;
 import io.netty.channel.EventLoop;
 import java.time.Duration;
 import java.util.List;
@@ -15,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  * Logs the findings of {@link AddressReview} after the start, and again when the members or their addresses change. The review runs in
  * the background, so it delays neither the start nor an election. Event loop only.
  */
-@Internal
 public final class AddressMonitor {
     private static final Duration PERIOD = Duration.ofSeconds(1);
 

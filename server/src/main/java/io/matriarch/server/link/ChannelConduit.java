@@ -1,6 +1,5 @@
 package io.matriarch.server.link;
 
-import io.matriarch.server.internal.Internal;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -30,7 +29,6 @@ public final class ChannelConduit implements Conduit {
     }
 
     @Override
-    @Internal
     public boolean canWriteNow() {
         if (!hasSent) {
             // By the first write, it is known whether the connection uses TLS.

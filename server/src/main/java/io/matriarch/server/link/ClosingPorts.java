@@ -1,6 +1,5 @@
 package io.matriarch.server.link;
 
-import io.matriarch.server.internal.Internal;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import java.util.ArrayDeque;
@@ -12,11 +11,7 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>The JDK keeps a closed socket open until its selector has run again, even though Netty's close future is already complete. A bind in
  * between would fail with "Address already in use", as if another program had the port.
- *
- * @hidden
  */
-@Internal
-@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that @hidden applies to classes
 public final class ClosingPorts {
     private final EventLoop loop;
     private final Queue<Runnable> waiting = new ArrayDeque<>();

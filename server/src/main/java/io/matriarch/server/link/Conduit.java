@@ -1,6 +1,5 @@
 package io.matriarch.server.link;
 
-import io.matriarch.server.internal.Internal;
 import java.net.SocketAddress;
 
 /** The transport of a link: a Netty channel or a {@link DirectSocket}. Core thread only. */
@@ -19,7 +18,6 @@ public interface Conduit {
     int writeNow(byte[] array, int length);
 
     /** Whether {@link #writeNow} can write at all. With TLS, it cannot. */
-    @Internal
     default boolean canWriteNow() {
         return true;
     }

@@ -4,7 +4,6 @@ import io.matriarch.core.database.ReplicationMemory;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.port.TraceEvent;
-import io.matriarch.server.internal.Internal;
 
 /** The queue through which the ports deliver events to the core. Core thread only. */
 public interface EventQueue {
@@ -12,7 +11,6 @@ public interface EventQueue {
     void add(Event event);
 
     /** Runs {@code task} after the event loop has polled its sockets again, so that other connections are served first. */
-    @Internal
     default void nextTurn(Runnable task) {
         task.run();
     }
@@ -29,19 +27,16 @@ public interface EventQueue {
     void trace(TraceEvent event);
 
     /** Like {@link #trace}, for a line that recurs with each retry. {@code kind} is a constant, and {@code subject} tells lines apart. */
-    @Internal
     default void traceLimited(Object kind, Object subject, TraceEvent event) {
         trace(event);
     }
 
     /** The current limit of the packets that wait for peers. */
-    @Internal
     default long logTailLimitBytes() {
         return ReplicationMemory.MAX_BACKLOG_BYTES;
     }
 
     /** Returns whether a complete request with this heap use may be delivered without asking the core, and if so counts it. */
-    @Internal
     default boolean takeRequestCredit(long heapBytes) {
         return true;
     }

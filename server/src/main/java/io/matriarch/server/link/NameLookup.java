@@ -1,7 +1,6 @@
 package io.matriarch.server.link;
 
 import io.matriarch.core.port.TraceEvent;
-import io.matriarch.server.internal.Internal;
 import io.netty.channel.EventLoop;
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.DefaultThreadFactory;
@@ -86,13 +85,11 @@ public final class NameLookup {
         InetAddress addressOf(String host) throws UnknownHostException;
 
         /** Returns all current addresses of {@code host}, the preferred one first. */
-        @Internal
         default List<InetAddress> addressesOf(String host) throws UnknownHostException {
             return List.of(addressOf(host));
         }
 
         /** Returns the reverse DNS name of {@code address}. */
-        @Internal
         default String nameOf(InetAddress address) throws UnknownHostException {
             // Use a copy, because an InetAddress caches its name, even after a failed lookup.
             String name = InetAddress.getByAddress(address.getAddress()).getCanonicalHostName();
@@ -112,7 +109,6 @@ public final class NameLookup {
         void failed(String why);
 
         /** The last known address that {@link #found} received is out of date. The host is now at {@code address}. */
-        @Internal
         default void moved(InetAddress address) {}
     }
 
@@ -140,7 +136,6 @@ public final class NameLookup {
      *
      * @param log receives a notice when a member's address changes or its name stops resolving
      */
-    @Internal
     public void setMembers(Collection<String> hosts, Consumer<TraceEvent> log) {
         if (this.log == null) {
             Periodic.run(loop, REFRESH_PERIOD, () -> members.keySet().forEach(this::refresh));
@@ -157,7 +152,6 @@ public final class NameLookup {
     }
 
     /** Also keeps the reverse DNS names of members that are configured by IP address. Call it before {@link #setMembers}. */
-    @Internal
     public void keepReverseNames() {
         keepsReverseNames = true;
     }
@@ -179,20 +173,17 @@ public final class NameLookup {
     }
 
     /** Returns the address of {@code host} if that needs no lookup, or else null. */
-    @Internal
     public @Nullable InetAddress knownAddress(String host) {
         MemberHost member = members.get(host);
         return member == null ? literal(host) : member.address;
     }
 
     /** Whether the first lookup of a member's host is still in flight. */
-    @Internal
     public boolean isResolvingNewMember() {
         return members.values().stream().anyMatch(member -> member.address == null && !member.isFailing);
     }
 
     /** Returns the last known reverse DNS name of a member's address, or null. Checks it in the background. */
-    @Internal
     public @Nullable String knownName(InetAddress address) {
         for (MemberHost member : members.values()) {
             if (member.isLiteral && address.equals(member.address)) {
@@ -204,7 +195,6 @@ public final class NameLookup {
     }
 
     /** Starts a lookup of {@code host}, unless it is an IP address or a lookup is in flight. */
-    @Internal
     public void refresh(String host) {
         if (literal(host) == null
                 && !inFlight.containsKey(host)

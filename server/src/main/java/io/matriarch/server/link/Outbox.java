@@ -1,6 +1,5 @@
 package io.matriarch.server.link;
 
-import io.matriarch.server.internal.Internal;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.JuteWriter;
 import io.netty.channel.Channel;
@@ -65,7 +64,6 @@ public final class Outbox {
     }
 
     /** Creates an outbox that paces large responses, unless {@code nextTurn} is null. */
-    @Internal
     public Outbox(Conduit conduit, Consumer<Outbox> touched, @Nullable Executor nextTurn) {
         this.nextTurn = nextTurn;
         this.conduit = conduit;
@@ -73,13 +71,11 @@ public final class Outbox {
     }
 
     /** Whether this is a client's outbox, whose output can wait for a later turn. */
-    @Internal
     public boolean isPaced() {
         return nextTurn != null;
     }
 
     /** Whether output has been appended since the last {@link #flush}. */
-    @Internal
     public boolean isTouched() {
         return isTouched;
     }
@@ -94,7 +90,6 @@ public final class Outbox {
     }
 
     /** Appends bytes that never change. A paced outbox copies them only when it sends them. */
-    @Internal
     public void appendShared(Bytes bytes) {
         if (nextTurn == null) {
             // A single copy of a large packet would need contiguous free regions of the heap.
@@ -161,7 +156,6 @@ public final class Outbox {
     }
 
     /** Visits the output that a paced outbox still holds after a flush. */
-    @Internal
     public void forEachUnsent(Consumer<Bytes> action) {
         if (paced != null) {
             paced.forEachPiece(action);

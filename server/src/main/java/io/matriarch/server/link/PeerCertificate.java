@@ -1,7 +1,6 @@
 package io.matriarch.server.link;
 
 import io.matriarch.core.isolation.IsolationPolicy;
-import io.matriarch.server.internal.Internal;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
 import java.security.GeneralSecurityException;
@@ -19,7 +18,6 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the certificate of a connection, and derives the identity of its holder. */
-@Internal
 public final class PeerCertificate {
     /** The kinds of alternative names, by their tags in RFC 5280. */
     private static final List<String> KINDS =

@@ -1,12 +1,10 @@
 package io.matriarch.server.link;
 
-import io.matriarch.server.internal.Internal;
 import io.netty.channel.EventLoop;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /** Runs periodic checks at the multiples of their periods, so that they share one wakeup of an idle event loop. */
-@Internal
 public final class Periodic {
     private Periodic() {}
 

@@ -1,6 +1,5 @@
 package io.matriarch.server.link;
 
-import io.matriarch.server.internal.Internal;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.IoEvent;
@@ -34,7 +33,6 @@ public final class PlainSocket extends NioSocketChannel {
         void take(ByteBuffer bytes);
 
         /** Returns the most that the next read should deliver, which must be positive. */
-        @Internal
         default int readLimitBytes() {
             return Integer.MAX_VALUE;
         }

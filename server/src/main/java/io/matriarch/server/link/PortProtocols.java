@@ -1,14 +1,12 @@
 package io.matriarch.server.link;
 
 import io.matriarch.core.port.TraceEvent;
-import io.matriarch.server.internal.Internal;
 import io.netty.channel.Channel;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.function.Consumer;
 
 /** Knows which protocols belong on one port, and warns of all others with advice that fits the port. Event loop only. */
-@Internal
 public final class PortProtocols {
     /** The protocol that a port serves. */
     public enum Service {

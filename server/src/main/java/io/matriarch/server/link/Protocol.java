@@ -1,6 +1,5 @@
 package io.matriarch.server.link;
 
-import io.matriarch.server.internal.Internal;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.quorum.AuthPacket;
 import io.matriarch.wire.quorum.PacketType;
@@ -12,7 +11,6 @@ import java.util.List;
  * Recognizes a protocol from the first bytes of a connection. No prefix of a valid ZooKeeper or TLS message is treated as another
  * protocol, so a caller may ask again as more bytes arrive.
  */
-@Internal
 public enum Protocol {
     CLIENT("the session request of a ZooKeeper client"),
     WORD("a four-letter word"),

@@ -1,6 +1,5 @@
 package io.matriarch.server.link;
 
-import io.matriarch.server.internal.Internal;
 import io.matriarch.wire.Bytes;
 import io.netty.buffer.ByteBuf;
 import java.nio.ByteBuffer;
@@ -50,7 +49,6 @@ public final class ReceiveBuffer {
     }
 
     /** Returns the size of the array, including unused space. */
-    @Internal
     public int capacity() {
         return array.length;
     }
@@ -88,7 +86,6 @@ public final class ReceiveBuffer {
     }
 
     /** Sets the size up to which an empty buffer keeps its array, so that a stream of large frames need not grow it again each time. */
-    @Internal
     public void keepUpTo(int bytes) {
         keptBytes = Math.max(KEPT_BYTES, bytes);
     }

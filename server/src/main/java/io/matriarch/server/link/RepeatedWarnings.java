@@ -1,7 +1,6 @@
 package io.matriarch.server.link;
 
 import io.matriarch.core.port.TraceEvent;
-import io.matriarch.server.internal.Internal;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -30,13 +29,11 @@ public final class RepeatedWarnings {
     }
 
     /** Creates a source of messages about learners. */
-    @Internal
     public static RepeatedWarnings ofLearners(EventQueue events) {
         return new RepeatedWarnings(events, TraceEvent.Topic.ZAB);
     }
 
     /** Logs {@code text} and {@code detail} at the level INFO. Messages that differ only in the detail are repetitions. */
-    @Internal
     public void notice(String text, String detail) {
         events.traceLimited(this, text, new TraceEvent.Notice(topic, text + detail));
     }

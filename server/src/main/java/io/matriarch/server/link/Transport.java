@@ -1,6 +1,5 @@
 package io.matriarch.server.link;
 
-import io.matriarch.server.internal.Internal;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
@@ -67,7 +66,6 @@ public final class Transport {
     }
 
     /** Returns the ports that were closed but may not be free yet. */
-    @Internal
     public ClosingPorts closingPorts() {
         return closingPorts;
     }

@@ -1,9 +1,6 @@
 package io.matriarch.server.metrics;
 
-import io.matriarch.server.internal.Internal;
-
 /** Metrics of the snapshot and restore commands: failures, rate-limited requests and restore time. */
-@Internal
 public final class BackupMetrics {
     private final Counter snapshotErrors;
     private final Counter snapshotsTooSoon;

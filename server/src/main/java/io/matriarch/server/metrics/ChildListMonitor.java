@@ -2,13 +2,11 @@ package io.matriarch.server.metrics;
 
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.Znode;
-import io.matriarch.server.internal.Internal;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 
 /** Measures lists of children against {@code jute.maxbuffer}, beyond which clients cannot receive them. */
-@Internal
 public final class ChildListMonitor {
     private static final int WARN_FROM_PERCENT = 50;
     /** The text changes in such steps, so that a growing list is logged only a few times. */

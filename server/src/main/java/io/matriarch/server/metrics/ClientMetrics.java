@@ -1,12 +1,10 @@
 package io.matriarch.server.metrics;
 
-import io.matriarch.server.internal.Internal;
 import io.matriarch.wire.client.WatchEvent;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Metrics of all client connections. Core thread only. */
-@Internal
 public final class ClientMetrics {
     public final SecurityMeter security;
     public final OperationCounts operations;

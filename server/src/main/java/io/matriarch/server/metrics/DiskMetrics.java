@@ -1,7 +1,6 @@
 package io.matriarch.server.metrics;
 
 import io.matriarch.core.port.LogEntry;
-import io.matriarch.server.internal.Internal;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.JuteReader;
 import io.matriarch.wire.client.OpCode;
@@ -10,7 +9,6 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Metrics of the storage thread, under the names that ZooKeeper uses for its sync processor. Storage thread only. */
-@Internal
 public final class DiskMetrics {
     private final Latency fsyncs;
     private final Latency queueing;

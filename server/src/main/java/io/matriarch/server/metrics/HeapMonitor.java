@@ -7,7 +7,6 @@ import io.matriarch.core.peer.Peer;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.tree.HeapLayout;
 import io.matriarch.server.http.BlockingWork;
-import io.matriarch.server.internal.Internal;
 import io.matriarch.server.link.Periodic;
 import io.matriarch.wire.text.Sizes;
 import io.netty.channel.EventLoop;
@@ -18,7 +17,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** Gives the ledger the JVM's layout and its measured live heap, and warns while the ledger is too low. Event loop only. */
-@Internal
 public final class HeapMonitor {
     /** Set by the launcher. In any other process, the heap may also hold an application or other servers. */
     private static final String OWNS_HEAP = "matriarch.ownsHeap";

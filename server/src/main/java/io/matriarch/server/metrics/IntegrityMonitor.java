@@ -2,7 +2,6 @@ package io.matriarch.server.metrics;
 
 import io.matriarch.core.peer.IntegrityStatus;
 import io.matriarch.core.peer.PeerStatus;
-import io.matriarch.server.internal.Internal;
 import io.matriarch.server.link.Periodic;
 import io.netty.channel.EventLoop;
 import java.time.Duration;
@@ -11,7 +10,6 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Publishes damage, digest disputes and foreign histories as metrics and as warnings for {@code ensemble status}. */
-@Internal
 public final class IntegrityMonitor {
     private final Supplier<@Nullable PeerStatus> status;
 

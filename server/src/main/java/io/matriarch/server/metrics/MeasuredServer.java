@@ -1,6 +1,5 @@
 package io.matriarch.server.metrics;
 
-import io.matriarch.server.internal.Internal;
 import io.matriarch.wire.Acl;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -15,7 +14,6 @@ public interface MeasuredServer {
     CompletableFuture<Readings> readings();
 
     /** Returns the ACL of {@code /} at the latest reading, or null if it is unknown. It decides who may see the names of its children. */
-    @Internal
     default @Nullable List<Acl> rootAcl() {
         return null;
     }

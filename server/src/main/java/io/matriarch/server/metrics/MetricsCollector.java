@@ -4,7 +4,6 @@ import io.matriarch.core.peer.PeerInspection;
 import io.matriarch.server.config.MetricsSettings;
 import io.matriarch.server.http.BlockingWork;
 import io.matriarch.server.internal.BuildInfo;
-import io.matriarch.server.internal.Internal;
 import io.matriarch.wire.Acl;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +16,6 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Collects all metrics of one server: a status snapshot on the event loop, and then the registry and the JVM on another thread. */
-@Internal
 public final class MetricsCollector implements MeasuredServer {
     /** The time that a scrape waits for a busy event loop. */
     private static final int TIMEOUT_MILLIS = 800;

@@ -1,6 +1,5 @@
 package io.matriarch.server.metrics;
 
-import io.matriarch.server.internal.Internal;
 import io.matriarch.wire.client.OpType;
 import java.util.HashMap;
 import java.util.List;
@@ -8,7 +7,6 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The metrics {@code op_count_*}: the requests of this server's clients by operation. Only the core thread may count. */
-@Internal
 public final class OperationCounts {
     /** The counters by the ordinal of the operation. Variants of an operation share one. */
     private final Tally[] byType = new Tally[OpType.values().length];

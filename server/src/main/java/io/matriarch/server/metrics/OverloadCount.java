@@ -2,7 +2,6 @@ package io.matriarch.server.metrics;
 
 import io.matriarch.core.database.Overload;
 import io.matriarch.core.database.OverloadLog;
-import io.matriarch.server.internal.Internal;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -18,7 +17,6 @@ import java.util.Set;
  * @param isAboutClient whether the log line can reveal a path, a session or a client's address
  * @param line the message of the latest occurrence; empty if it is not recent or is withheld
  */
-@Internal
 public record OverloadCount(
         String cause,
         String description,

@@ -1,14 +1,12 @@
 package io.matriarch.server.metrics;
 
 import io.matriarch.server.internal.BuildInfo;
-import io.matriarch.server.internal.Internal;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
 /** Describes this process: the server version, the JVM and the operating system. */
-@Internal
 public final class ProcessInfo {
     /** Compat: the ZooKeeper release whose protocol and file formats this server implements. Tools expect three numbers. */
     private static final String COMPATIBLE_WITH = "3.9.7";

@@ -1,6 +1,5 @@
 package io.matriarch.server.metrics;
 
-import io.matriarch.server.internal.Internal;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,7 +8,6 @@ import org.jspecify.annotations.Nullable;
 /** A snapshot of all metrics of a server, which can be formatted for Prometheus, {@code mntr} or the admin port. */
 public final class Readings {
     /** Starts the name of every metric whose label is a client's subject. The most urgent sample comes first. */
-    @Internal
     public static final String CLIENT_CERTIFICATE = "matriarch_client_certificate_";
 
     /** Ends the name of every metric whose label is a znode. */
@@ -37,7 +35,6 @@ public final class Readings {
     }
 
     /** Returns these readings without the labels that the caller may not see. */
-    @Internal
     public Readings forCaller(VisibleNames visible) {
         if (visible.ofClients() && visible.ofZnodes()) {
             return this;

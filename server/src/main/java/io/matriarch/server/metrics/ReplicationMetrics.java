@@ -4,7 +4,6 @@ import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.port.Now;
 import io.matriarch.core.port.TraceEvent;
-import io.matriarch.server.internal.Internal;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.JuteReader;
 import io.matriarch.wire.ServerId;
@@ -29,7 +28,6 @@ import org.jspecify.annotations.Nullable;
  *
  * As in ZooKeeper, a learner compares the leader's wall clock with its own. The leader uses only its own clock.
  */
-@Internal
 public final class ReplicationMetrics {
     /** The number of proposals in flight that can be timed. If there are more, some are not measured. */
     private static final int TIMED = 4096;

@@ -3,12 +3,10 @@ package io.matriarch.server.metrics;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.SequenceCounters;
 import io.matriarch.core.tree.SequenceCounters.Usage;
-import io.matriarch.server.internal.Internal;
 import java.util.List;
 import java.util.function.Predicate;
 
 /** Describes sequence counters that are nearly or completely exhausted. */
-@Internal
 public final class SequenceMonitor {
     /** 75%, which leaves six days at 1000 creates per second. */
     private static final int WARN_FROM = 3 << 29;

@@ -6,7 +6,6 @@ import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.tree.QuotaTotals;
 import io.matriarch.server.config.MetricsKeys;
 import io.matriarch.server.config.ServerConfig;
-import io.matriarch.server.internal.Internal;
 import io.matriarch.server.link.LinkTable;
 import io.matriarch.server.link.OpenFiles;
 import io.netty.channel.EventLoop;
@@ -18,7 +17,6 @@ import org.jspecify.annotations.Nullable;
  * Owns the metrics registry of one server. Declares the metrics of the process, and those that are derived from a single kind of trace
  * event. Components with many metrics have their own class, such as {@link ClientMetrics} and {@link DiskMetrics}.
  */
-@Internal
 public final class ServerMetrics {
     /** Compat: the interval of ZooKeeper's JVM pause monitor. */
     private static final int PAUSE_PROBE_MILLIS = 500;

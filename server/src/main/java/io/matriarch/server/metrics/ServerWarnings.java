@@ -1,6 +1,5 @@
 package io.matriarch.server.metrics;
 
-import io.matriarch.server.internal.Internal;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
@@ -11,7 +10,6 @@ import java.util.function.Supplier;
  * Collects the conditions on this server that currently need an operator. The four-letter word {@code peer} reports them, and {@code
  * ensemble status} and the console show each one after the server's name. Thread-safe.
  */
-@Internal
 public final class ServerWarnings {
     private final List<Function<Predicate<String>, List<String>>> sources = new CopyOnWriteArrayList<>();
 

@@ -3,12 +3,10 @@ package io.matriarch.server.metrics;
 import io.matriarch.core.port.LogEntry;
 import io.matriarch.core.port.RecoverySink;
 import io.matriarch.core.port.StoredState;
-import io.matriarch.server.internal.Internal;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.disk.SnapshotPiece;
 
 /** Measures the time to load the database at startup, and forwards all calls to the real loader. */
-@Internal
 public final class StartupMetrics implements RecoverySink {
     private final RecoverySink loader;
     private final long begunNanos = System.nanoTime();

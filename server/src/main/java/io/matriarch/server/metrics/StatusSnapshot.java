@@ -3,7 +3,6 @@ package io.matriarch.server.metrics;
 import io.matriarch.core.peer.PeerStatus;
 import io.matriarch.core.request.ClientStats;
 import io.matriarch.core.request.ThrottleFigures;
-import io.matriarch.server.internal.Internal;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.PeerState;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +20,6 @@ import org.jspecify.annotations.Nullable;
  * @param proposals null unless this server leads an ensemble
  * @param membership the members and the configuration version (ELECTION-5.2); empty on a standalone server
  */
-@Internal
 public record StatusSnapshot(
         @Nullable PeerStatus core,
         boolean isServing,

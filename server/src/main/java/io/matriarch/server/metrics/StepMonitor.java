@@ -2,7 +2,6 @@ package io.matriarch.server.metrics;
 
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.server.http.BlockingWork;
-import io.matriarch.server.internal.Internal;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.Objects;
@@ -16,7 +15,6 @@ import java.util.function.LongSupplier;
  * Measures the steps of the event loop, during each of which all clients and peers wait. Exports the longest recent step, and logs the
  * cause of a slow one. Event loop only, except for the metrics.
  */
-@Internal
 public final class StepMonitor {
     private static final long SLOW_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 

@@ -3,7 +3,6 @@ package io.matriarch.server.metrics;
 import io.matriarch.core.peer.PeerInspection;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.tree.DataTree;
-import io.matriarch.server.internal.Internal;
 import io.matriarch.server.link.Periodic;
 import io.netty.channel.EventLoop;
 import java.time.Duration;
@@ -18,7 +17,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reports znodes that approach a limit: of their sequence counter, or of their list of children. Event loop only. */
-@Internal
 public final class TreeMonitor {
     /** Stands for a path that the caller may not learn. */
     static final String UNNAMED = "a znode (named in the server's log)";

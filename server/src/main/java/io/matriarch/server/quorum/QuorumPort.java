@@ -3,7 +3,6 @@ package io.matriarch.server.quorum;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.server.config.MemberConfig;
-import io.matriarch.server.internal.Internal;
 import io.matriarch.server.link.AddressBook;
 import io.matriarch.server.link.Contact;
 import io.matriarch.server.link.Contacts;
@@ -37,7 +36,6 @@ import org.jspecify.annotations.Nullable;
 /** Accepts learners while the core requests it, and connects to leaders (ZAB-2.1). Core thread only. */
 public final class QuorumPort {
     /** The limit on concurrent inbound connections, which is more than any ensemble has members. */
-    @Internal
     public static final int MAX_ACCEPTED = 256;
 
     private static final long RECENT_NANOS = TimeUnit.SECONDS.toNanos(30);
@@ -146,7 +144,6 @@ public final class QuorumPort {
     }
 
     /** Returns the explanation if a connection was recently closed because of this server's jute.maxbuffer. */
-    @Internal
     public List<String> recentLimitProblems() {
         return limitProblem != null && System.nanoTime() - limitProblemNanos < RECENT_NANOS
                 ? List.of(limitProblem)

@@ -1,6 +1,5 @@
 package io.matriarch.server.rehearsal;
 
-import io.matriarch.server.internal.Internal;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
@@ -13,7 +12,6 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The warm-up does not touch the real server, files or sockets. It feeds events to separate cores, as the simulator does.
  */
-@Internal
 public final class ElectionWarmUp {
     /** System property: {@code -Dmatriarch.rehearsal=false} disables the warm-up. */
     public static final String PROPERTY = "matriarch.rehearsal";

@@ -1,7 +1,6 @@
 package io.matriarch.server.sasl;
 
 import io.matriarch.server.config.QuorumSasl;
-import io.matriarch.server.internal.Internal;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.JuteReader;
 import io.matriarch.wire.quorum.AuthPacket;
@@ -16,7 +15,6 @@ import javax.security.sasl.SaslException;
 import org.jspecify.annotations.Nullable;
 
 /** The outgoing side of {@code PeerSasl} on a blocking socket, for tools that connect to a quorum port. */
-@Internal
 public final class BlockingPeerSasl {
     /** DIGEST-MD5 and Kerberos finish within three responses. */
     private static final int MAX_RESPONSES = 8;

@@ -7,7 +7,6 @@ import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.request.AuthenticationRules;
 import io.matriarch.server.auth.AuthenticationScheme;
 import io.matriarch.server.config.ClientAccess;
-import io.matriarch.server.internal.Internal;
 import io.matriarch.server.link.EventQueue;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Id;
@@ -52,7 +51,6 @@ public final class ClientProofs {
     }
 
     /** Creates a verifier that fails each SASL login if {@code refusesSasl}, as {@code fips-mode} requires of passwords. */
-    @Internal
     public ClientProofs(
             ClientAccess access, boolean refusesSasl, EventQueue events, EventLoop loop, Consumer<String> warnings) {
         this.refusesSasl = refusesSasl;
@@ -93,7 +91,6 @@ public final class ClientProofs {
     }
 
     /** Returns the user of a client whose password a reload of the JAAS file has removed, or else null. */
-    @Internal
     public @Nullable String withdrawnUser(LinkId link) {
         ClientSaslSession exchange = exchanges.get(link);
         return exchange == null ? null : exchange.withdrawnUser();

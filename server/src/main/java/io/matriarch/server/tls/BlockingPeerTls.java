@@ -1,7 +1,6 @@
 package io.matriarch.server.tls;
 
 import io.matriarch.server.config.QuorumTls;
-import io.matriarch.server.internal.Internal;
 import io.matriarch.wire.election.HostPort;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.JdkSslContext;
@@ -18,7 +17,6 @@ import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
 /** The outgoing side of {@code PeerTls} on a blocking socket, for tools that connect to a quorum port. It applies the same checks. */
-@Internal
 public final class BlockingPeerTls {
     private final TlsContext context;
     private final QuorumTls config;

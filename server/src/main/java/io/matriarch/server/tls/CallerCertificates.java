@@ -5,7 +5,6 @@ import io.matriarch.server.config.CertificateKeys;
 import io.matriarch.server.config.ClientTlsSettings;
 import io.matriarch.server.config.QuorumTls;
 import io.matriarch.server.config.ServerConfig;
-import io.matriarch.server.internal.Internal;
 import io.matriarch.wire.Id;
 import java.net.InetSocketAddress;
 import java.security.cert.CertificateException;
@@ -16,7 +15,6 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /** Gives the certificate of an HTTPS caller the identities that it would have on the client port. Thread-safe. */
-@Internal
 public final class CallerCertificates {
     private final TlsContext clients;
     private final @Nullable String superUser;

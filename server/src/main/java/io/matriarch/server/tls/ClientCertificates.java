@@ -1,6 +1,5 @@
 package io.matriarch.server.tls;
 
-import io.matriarch.server.internal.Internal;
 import io.matriarch.server.internal.log.LogText;
 import io.matriarch.server.link.PeerCertificate;
 import io.matriarch.server.metrics.Family;
@@ -23,7 +22,6 @@ import java.util.function.ToLongFunction;
  * Tracks the certificates of connected clients, and reports those that need a renewal (docs/reference/metrics.md). It is updated only when
  * a connection starts or ends. Thread-safe.
  */
-@Internal
 public final class ClientCertificates {
     static final int MAX_SERIES = 200;
     static final int MAX_WARNINGS = 10;

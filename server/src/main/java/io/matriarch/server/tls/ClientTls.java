@@ -2,7 +2,6 @@ package io.matriarch.server.tls;
 
 import io.matriarch.server.config.ClientTlsSettings;
 import io.matriarch.server.config.QuorumTls;
-import io.matriarch.server.internal.Internal;
 import io.matriarch.server.link.Gate;
 import io.matriarch.server.link.PeerCertificate;
 import io.matriarch.server.link.RepeatedWarnings;
@@ -67,7 +66,6 @@ public final class ClientTls {
     }
 
     /** Returns the number of concurrent handshakes whose input always fits into {@code directBytes} of direct memory. */
-    @Internal
     public static int maxHandshakes(long directBytes) {
         return (int) Math.min(Integer.MAX_VALUE, Math.max(1, directBytes / HandshakeInputLimiter.ENOUGH_BYTES));
     }
@@ -121,7 +119,6 @@ public final class ClientTls {
     }
 
     /** As {@link #identities(Channel)}. With {@code keepsEmptySubject}, all certificates without a subject have the empty identity. */
-    @Internal
     public List<Id> identities(Channel channel, boolean keepsEmptySubject) {
         if (!isSpokenOn(channel)) {
             if (config.isUnified()) {

@@ -5,7 +5,6 @@ import io.matriarch.server.config.KeyStoreFile;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.QuorumTls;
 import io.matriarch.server.config.ServerConfig;
-import io.matriarch.server.internal.Internal;
 import io.netty.util.NetUtil;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -30,7 +29,6 @@ import java.util.stream.Stream;
  *
  * <p>The other servers' certificates are checked only if the trust store holds them instead of a CA.
  */
-@Internal
 public final class HostnameForecast {
     private static final int LOOKUP_MILLIS = 2000;
 

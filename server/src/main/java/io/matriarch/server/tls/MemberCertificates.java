@@ -3,7 +3,6 @@ package io.matriarch.server.tls;
 import io.matriarch.server.config.CertificateKeys;
 import io.matriarch.server.config.QuorumSasl;
 import io.matriarch.server.config.ServerConfig;
-import io.matriarch.server.internal.Internal;
 import io.matriarch.server.link.PeerCertificate;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
@@ -16,7 +15,6 @@ import javax.security.auth.x500.X500Principal;
 import org.jspecify.annotations.Nullable;
 
 /** Identifies members to each other's admin ports, with the certificates that they use on the quorum port. Thread-safe. */
-@Internal
 public final class MemberCertificates {
     private final ServerConfig config;
     private final TlsContext servers;

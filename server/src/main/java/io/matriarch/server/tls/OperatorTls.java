@@ -1,7 +1,6 @@
 package io.matriarch.server.tls;
 
 import io.matriarch.server.config.QuorumTls;
-import io.matriarch.server.internal.Internal;
 import io.matriarch.server.link.Gate;
 import io.matriarch.server.tls.TrustedConnections.Remote;
 import io.matriarch.wire.election.HostPort;
@@ -37,7 +36,6 @@ public final class OperatorTls implements Gate {
     }
 
     /** Creates a gate that also requests the certificates of clients, unless {@code callers} is null. */
-    @Internal
     public OperatorTls(TlsContext context, Runnable inClearText, @Nullable CallerCertificates callers) {
         this.callers = callers;
         this.context = context;

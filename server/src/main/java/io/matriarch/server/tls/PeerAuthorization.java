@@ -4,7 +4,6 @@ import io.matriarch.server.config.CertificateKeys;
 import io.matriarch.server.config.QuorumSasl;
 import io.matriarch.server.config.QuorumTls;
 import io.matriarch.server.config.ServerConfig;
-import io.matriarch.server.internal.Internal;
 import io.matriarch.server.link.AddressBook;
 import io.matriarch.server.link.Gate;
 import io.matriarch.server.link.NameLookup;
@@ -30,7 +29,6 @@ import org.jspecify.annotations.Nullable;
  * {@code server --check}, {@code adopt} and {@code ensemble status} print a note that does not change their exit codes. The leader always
  * logs the address and subject of a learner without a member's id.
  */
-@Internal
 public final class PeerAuthorization implements Gate {
     private static final AttributeKey<Boolean> BACKUP = AttributeKey.valueOf(PeerAuthorization.class, "backup");
 

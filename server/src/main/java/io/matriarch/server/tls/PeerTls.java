@@ -2,7 +2,6 @@ package io.matriarch.server.tls;
 
 import io.matriarch.core.quorum.MemberAddress;
 import io.matriarch.server.config.QuorumTls;
-import io.matriarch.server.internal.Internal;
 import io.matriarch.server.link.AddressBook;
 import io.matriarch.server.link.Gate;
 import io.matriarch.server.link.NameLookup;
@@ -43,7 +42,6 @@ public final class PeerTls implements Gate {
     }
 
     /** Creates a gate that also accepts the members' last known reverse DNS names in {@code lookup}. */
-    @Internal
     public PeerTls(
             TlsContext context,
             EventLoop loop,

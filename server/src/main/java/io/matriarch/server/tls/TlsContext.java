@@ -1,7 +1,6 @@
 package io.matriarch.server.tls;
 
 import io.matriarch.server.config.QuorumTls;
-import io.matriarch.server.internal.Internal;
 import io.matriarch.server.link.PeerCertificate;
 import io.matriarch.server.tls.TlsSelfTest.Problem;
 import io.netty.handler.ssl.SslContext;
@@ -106,13 +105,11 @@ public final class TlsContext {
      *
      * @param outgoing {@code incoming} with the stores for connections to other servers; null if there are no such connections
      */
-    @Internal
     public static TlsContext of(QuorumTls incoming, @Nullable QuorumTls outgoing) {
         return new TlsContext(incoming, outgoing);
     }
 
     /** Returns how long before a certificate expires the warning starts. */
-    @Internal
     public static Duration expiryNotice() {
         return Duration.ofDays(Integer.getInteger("matriarch.certificateWarnDays", 30));
     }
@@ -131,7 +128,6 @@ public final class TlsContext {
     }
 
     /** Returns the fingerprints of the certificates in use on incoming connections: {@code own} and the list {@code trusted}. */
-    @Internal
     public Map<String, Object> fingerprints() {
         TlsMaterial material = material();
         Map<String, Object> fields = new LinkedHashMap<>();
@@ -157,7 +153,6 @@ public final class TlsContext {
     }
 
     /** Returns null if revocation checking is disabled. */
-    @Internal
     public @Nullable RevocationCheck revocation() {
         return material().revocation();
     }

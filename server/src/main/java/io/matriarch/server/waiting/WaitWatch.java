@@ -2,7 +2,6 @@ package io.matriarch.server.waiting;
 
 import io.matriarch.core.peer.PeerStatus;
 import io.matriarch.core.port.TraceEvent;
-import io.matriarch.server.internal.Internal;
 import io.matriarch.server.link.AddressBook;
 import io.matriarch.server.link.Contacts;
 import io.matriarch.server.link.Dialler;
@@ -83,7 +82,6 @@ public final class WaitWatch {
     }
 
     /** Creates an inactive watch that also reports when this server's heap is too small for the tree. */
-    @Internal
     public WaitWatch(
             EventLoop loop,
             Supplier<@Nullable PeerStatus> status,
@@ -98,7 +96,6 @@ public final class WaitWatch {
     }
 
     /** Adds the sentences of {@code source} to each warning, because they may be the cause. */
-    @Internal
     public void mention(Supplier<List<String>> source) {
         suspicions.add(source);
     }
@@ -131,7 +128,6 @@ public final class WaitWatch {
     }
 
     /** Returns a warning if the quorum has been lost for minutes, or the heap is too small. May be called from any thread. */
-    @Internal
     public List<String> warnings() {
         return warnings;
     }

@@ -37,7 +37,7 @@ class ApiChangesTest {
 
     @BeforeAll
     static void listOriginal() throws Exception {
-        listed = compile(ORIGINAL).unlisted(List.of());
+        listed = compile(ORIGINAL).entries();
     }
 
     @TestFactory
@@ -57,19 +57,30 @@ class ApiChangesTest {
     }
 
     @Test
-    void newMember_isUnlistedUnlessInternal() throws Exception {
+    void newMember_isAnEntryUnlessInternal() throws Exception {
         PublicApi api = compile(ORIGINAL.replace(
                 "hook() {}",
                 "hook() {} public void added() {} @io.matriarch.server.internal.Internal public void marked() {}"));
-        assertThat(api.missing(listed)).isEmpty();
-        assertThat(api.unlisted(listed)).containsExactly("io.matriarch.server.Planted.added() : void");
+        assertThat(api.entries())
+                .filteredOn(entry -> !listed.contains(entry))
+                .containsExactly("io.matriarch.server.Planted.added() : void");
+    }
+
+    @Test
+    void packageOfTheServer_hasEntriesOnlyIfItIsDocumented() throws Exception {
+        assertThat(compile(ORIGINAL.replace("matriarch.server;", "matriarch.server.config;"))
+                        .entries())
+                .hasSameSizeAs(listed);
+        assertThat(compile(ORIGINAL.replace("matriarch.server;", "matriarch.server.link;"))
+                        .entries())
+                .isEmpty();
     }
 
     private static DynamicTest removes(String entry, String before, String after) {
-        return dynamicTest(
-                before + " -> " + after,
-                () -> assertThat(compile(ORIGINAL.replace(before, after)).missing(listed))
-                        .anyMatch(missing -> missing.contains(entry)));
+        return dynamicTest(before + " -> " + after, () -> {
+            List<String> remaining = compile(ORIGINAL.replace(before, after)).entries();
+            assertThat(listed).anyMatch(old -> old.contains(entry) && !remaining.contains(old));
+        });
     }
 
     private static PublicApi compile(String source) throws Exception {

@@ -14,7 +14,6 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
@@ -22,22 +21,19 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The declarations that a program can use in candidate, testkit, server and the Spring starter. */
+/**
+ * The supported API: every public or protected declaration of server, server.auth, server.config, testkit, candidate and the starter,
+ * unless it is internal or has an internal type in its signature.
+ */
 final class PublicApi {
     private static final Pattern MODULES = Pattern.compile("io\\.matriarch\\.(server|candidate|testkit|spring)\\..*");
-
-    /** The entries that the published Javadoc covers. The types of other modules that they name are API too. */
-    private static final Pattern DOCUMENTED =
-            Pattern.compile("io\\.matriarch\\.(testkit\\.|server\\.(auth\\.|config\\.|[A-Z])).*");
-
-    private static final Pattern OTHER_MODULE_TYPE =
-            Pattern.compile("io\\.matriarch\\.(wire|core|storage)(\\.[\\w$]+)+");
+    private static final Pattern INTERNAL_PACKAGES =
+            Pattern.compile(".*\\.internal\\..*|io\\.matriarch\\.server\\.(?!auth\\.|config\\.)[a-z].*");
     private static final Set<Type> IMPLIED_SUPERTYPES = Set.of(Object.class, Record.class, Enum.class);
     private static final String INTERNAL = "io.matriarch.server.internal.Internal";
 
     private final JavaClasses classes;
     private final SortedSet<String> offered = new TreeSet<>();
-    private final Set<String> internal = new HashSet<>();
 
     /** The classes were imported from the directory. */
     PublicApi(JavaClasses classes, Path directory) throws IOException, ClassNotFoundException {
@@ -49,32 +45,12 @@ final class PublicApi {
                     add(loader.loadClass(type.getName()));
                 }
             }
-            for (String name : exposedTypes()) {
-                add(loader.loadClass(name));
-            }
         }
     }
 
-    /** Returns the listed entries that no longer exist. Marking a listed member as internal does not release it from the list. */
-    List<String> missing(List<String> listed) {
-        return listed.stream()
-                .filter(entry -> !offered.contains(entry) && !internal.contains(entry))
-                .toList();
-    }
-
-    /** Returns the entries that are neither listed nor internal. */
-    List<String> unlisted(List<String> listed) {
-        Set<String> known = Set.copyOf(listed);
-        return offered.stream().filter(entry -> !known.contains(entry)).toList();
-    }
-
-    private List<String> exposedTypes() {
-        return offered.stream()
-                .filter(DOCUMENTED.asMatchPredicate())
-                .flatMap(entry -> OTHER_MODULE_TYPE.matcher(entry).results())
-                .map(match -> match.group())
-                .distinct()
-                .toList();
+    /** Returns the sorted entries. */
+    List<String> entries() {
+        return List.copyOf(offered);
     }
 
     private void add(Class<?> type) {
@@ -90,8 +66,8 @@ final class PublicApi {
                         declaring.getDeclaredFields(), declaring.getDeclaredMethods(), owner.getDeclaredConstructors())
                 .flatMap(Arrays::stream)
                 .filter(member -> isAccessible(member.getModifiers()) && !member.isSynthetic())
-                .filter(member -> !isOverridden(owner, member))
-                .forEach(member -> (isInternal(member) ? internal : offered).add(ApiEntries.ofMember(owner, member)));
+                .filter(member -> !isOverridden(owner, member) && !isInternal(member))
+                .forEach(member -> offered.add(ApiEntries.ofMember(owner, member)));
         Stream.concat(Stream.ofNullable(declaring.getGenericSuperclass()), Stream.of(declaring.getGenericInterfaces()))
                 .forEach(supertype -> {
                     Class<?> raw = (Class<?>)
@@ -124,7 +100,7 @@ final class PublicApi {
             return isInternal(type.getComponentType());
         }
         return classes.contain(type)
-                && (type.getName().contains(".internal.")
+                && (INTERNAL_PACKAGES.matcher(type.getName()).matches()
                         || classes.get(type).isAnnotatedWith(INTERNAL)
                         || (type.getEnclosingClass() != null && isInternal(type.getEnclosingClass())));
     }

@@ -3,37 +3,36 @@ package io.matriarch.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.junit.VerifyTier;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.BeforeAll;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Compares the public API with public-api.txt, in both directions. */
+/** Compares the public API with public-api.txt. {@code -Dmatriarch.rewrite=true} writes the file. */
 @VerifyTier
 class PublicApiTest {
-    private static final List<String> LISTED = Repository.entries("public-api.txt");
-
-    private static PublicApi api;
-
-    @BeforeAll
-    static void read() throws Exception {
-        api = new PublicApi(MainClasses.ALL, MainClasses.DIRECTORY);
-    }
+    private static final Path FILE = Path.of("src", "test", "resources", "public-api.txt");
+    private static final List<String> HEADER = List.of(
+            "# The supported Java API, written by PublicApiTest. An entry is public unless it says protected.",
+            "# Removing an entry needs an upgrade step in the changelog.");
 
     @Test
-    void listedEntries_stillExist() {
-        assertThat(api.missing(LISTED))
-                .as("removed or changed API: restore it, or remove its entry and add the upgrade step to the changelog")
+    void publicDeclarations_areExactlyTheListedOnes() throws Exception {
+        List<String> actual = new PublicApi(MainClasses.ALL, MainClasses.DIRECTORY).entries();
+        if (Boolean.getBoolean("matriarch.rewrite")) {
+            Files.write(FILE, Stream.concat(HEADER.stream(), actual.stream()).toList());
+        }
+        List<String> listed = Repository.entries("public-api.txt");
+        assertThat(Stream.concat(onlyIn(listed, actual, "removed: "), onlyIn(actual, listed, "added: ")))
+                .as(
+                        "The public API has changed. Hide what is not meant for users with @Internal or a package named internal."
+                                + " Add the upgrade step for a removal to the changelog. Then run:"
+                                + " mvn test -pl tooling/rules -am -Dtest=PublicApiTest -Dsurefire.failIfNoSpecifiedTests=false -Dmatriarch.rewrite=true")
                 .isEmpty();
     }
 
-    @Test
-    void publicDeclarations_areInternalOrListed() {
-        List<String> unlisted = api.unlisted(LISTED);
-        assertThat(unlisted)
-                .withFailMessage(
-                        "New public API. Use @Internal or a package named internal. If it is meant for users, add these"
-                                + " lines to tooling/rules/src/test/resources/public-api.txt:%n%s",
-                        String.join("\n", unlisted))
-                .isEmpty();
+    private static Stream<String> onlyIn(List<String> entries, List<String> others, String label) {
+        return entries.stream().filter(entry -> !others.contains(entry)).map(entry -> label + entry);
     }
 }

@@ -1,14 +1,12 @@
 package io.matriarch.server.internal.inspection;
 
 import io.matriarch.core.isolation.IsolationPolicy;
-import io.matriarch.server.internal.Internal;
 import org.jspecify.annotations.Nullable;
 
 /** The parts of a server that authorize and audit the callers of its operator interfaces. Thread-safe. */
 public interface GuardedServer {
 
     /** Returns the current isolation policy, or null while the tree is not loaded. Meaningful only with {@code matriarch.isolation}. */
-    @Internal
     default @Nullable IsolationPolicy isolationPolicy() {
         return null;
     }

@@ -1,7 +1,6 @@
 package io.matriarch.server.internal.words;
 
 import io.matriarch.core.peer.PeerInspection;
-import io.matriarch.server.internal.Internal;
 import io.matriarch.server.internal.inspection.GuardedServer;
 import io.matriarch.server.metrics.MeasuredServer;
 import io.matriarch.server.metrics.StatusSnapshot;
@@ -18,7 +17,6 @@ public interface WordSource extends GuardedServer {
     }
 
     /** Completes on the event loop when {@code ruok} may be answered. */
-    @Internal
     default CompletableFuture<Void> whenStarted() {
         return CompletableFuture.completedFuture(null);
     }
@@ -37,7 +35,6 @@ public interface WordSource extends GuardedServer {
     CompletableFuture<String> standing(int clients, WordCaller caller);
 
     /** Returns the names that monitoring data may show to {@code caller}. */
-    @Internal
     default VisibleNames visibleNames(WordCaller caller) {
         return VisibleNames.allIf(caller.access().mayMonitor());
     }
