@@ -2,7 +2,7 @@ package io.matriarch.logging;
 
 import ch.qos.logback.classic.spi.IThrowableProxy;
 import ch.qos.logback.classic.spi.StackTraceElementProxy;
-import io.matriarch.server.OneLine;
+import io.matriarch.server.internal.log.LogText;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +56,6 @@ final class EscapedThrowable implements IThrowableProxy {
     }
 
     private static @Nullable String escape(@Nullable String message) {
-        return message == null ? null : OneLine.of(message);
+        return message == null ? null : LogText.escape(message);
     }
 }

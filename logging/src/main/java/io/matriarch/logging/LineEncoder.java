@@ -4,7 +4,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.encoder.EncoderBase;
 import io.matriarch.server.LogKeys;
-import io.matriarch.server.OneLine;
+import io.matriarch.server.internal.log.LogText;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -34,7 +34,7 @@ final class LineEncoder extends EncoderBase<ILoggingEvent> {
         TIME.formatTo(time.atZone(ZoneId.systemDefault()), line);
         String level = event.getLevel().toString();
         line.append(' ').append(level).append(" ".repeat(Math.max(0, LEVEL_WIDTH - level.length())));
-        line.append(' ').append(OneLine.of(event.getFormattedMessage())).append(System.lineSeparator());
+        line.append(' ').append(LogText.escape(event.getFormattedMessage())).append(System.lineSeparator());
         if (event.getThrowableProxy() != null) {
             line.append(ThrowableProxyUtil.asString(new EscapedThrowable(event.getThrowableProxy())));
         }

@@ -28,7 +28,7 @@ public enum OptionalOperation {
     }
 
     /** Whether {@code failure} of this operation means that the volume lacks it. An unknown error counts as a real one. */
-    public boolean isUnsupported(IOException failure) {
+    boolean isUnsupported(IOException failure) {
         return switch (Errno.of(failure)) {
             case ENOTSUP, ENOSYS, EINVAL, EPERM -> true;
             case EACCES -> this != LOCK && this != TRUNCATE;

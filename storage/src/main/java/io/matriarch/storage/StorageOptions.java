@@ -5,7 +5,7 @@ import java.util.function.Consumer;
 /** The directories and storage settings of a server. Immutable: the {@code with} methods return a modified copy. */
 public final class StorageOptions {
     /** The default preallocation size of a log file: 64 MiB. */
-    public static final long DEFAULT_PRE_ALLOC_BYTES = 64L << 20;
+    static final long DEFAULT_PRE_ALLOC_BYTES = 64L << 20;
 
     /** The default of {@link #copyLimitBytes()}: 4 GiB. */
     public static final long DEFAULT_COPY_LIMIT_BYTES = 4L << 30;
@@ -45,22 +45,22 @@ public final class StorageOptions {
     }
 
     /** Returns the step by which a log file grows ({@code zookeeper.preAllocSize}, DISK-2.2). 0 or less disables preallocation. */
-    public long preAllocBytes() {
+    long preAllocBytes() {
         return preAllocBytes;
     }
 
     /** Returns the size at which the log rolls to a new file ({@code txnLogSizeLimitInKb}, DISK-2.3). 0 or less means no limit. */
-    public long maxLogFileBytes() {
+    long maxLogFileBytes() {
         return maxLogFileBytes;
     }
 
     /** Returns the disk space for copies of discarded history (DISK-14). */
-    public long copyLimitBytes() {
+    long copyLimitBytes() {
         return copyLimitBytes;
     }
 
     /** Returns the compression of new snapshots. Snapshots with any compression can be read. */
-    public SnapshotCompression compression() {
+    SnapshotCompression compression() {
         return compression;
     }
 
@@ -85,7 +85,7 @@ public final class StorageOptions {
      * epoch files show that it had a leader does not become a new database. Deviation: ZooKeeper creates one, although an empty history
      * with a high epoch would win elections.
      */
-    public boolean isAlone() {
+    boolean isAlone() {
         return isAlone;
     }
 
@@ -98,17 +98,17 @@ public final class StorageOptions {
     }
 
     /** Whether the log is fsynced. If not, a power loss can destroy records that were reported as durable. */
-    public boolean fsyncsLog() {
+    boolean fsyncsLog() {
         return fsyncsLog;
     }
 
     /** Whether a damaged history opens as untrusted, to be repaired from peers (DISK-12). Otherwise it fails to open. */
-    public boolean repairsFromPeers() {
+    boolean repairsFromPeers() {
         return repairsFromPeers;
     }
 
     /** False if the directory shows no sign of an election, so that its data may come from a standalone server (ZAB-20). */
-    public boolean hasVoted() {
+    boolean hasVoted() {
         return hasVoted;
     }
 

@@ -79,12 +79,10 @@ public final class AdminPort implements HttpHandler {
     private CompletableFuture<Boolean> lastListing = CompletableFuture.completedFuture(true);
     private volatile @Nullable AskedServer server;
 
-    /** Creates the handler. Until a server is attached, probes report that it is starting. */
-    public AdminPort(AdminSettings settings) {
-        this(settings, null, null);
-    }
-
-    /** Creates a handler that identifies callers with {@code certificates} and {@code members}, unless they are null. */
+    /**
+     * Creates a handler that identifies callers with {@code certificates} and {@code members}, unless they are null. Until a server is
+     * attached, probes report that it is starting.
+     */
     public AdminPort(
             AdminSettings settings, @Nullable CallerCertificates certificates, @Nullable MemberCertificates members) {
         this.members = members;

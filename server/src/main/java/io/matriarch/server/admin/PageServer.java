@@ -1,6 +1,5 @@
 package io.matriarch.server.admin;
 
-import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.history.ChangeHistory;
 import io.matriarch.server.history.HistoryPage;
 import io.matriarch.wire.Bytes;
@@ -70,53 +69,36 @@ public interface PageServer {
     record SessionRoute(HostPort address, Bytes password) {}
 
     /** Returns how to open a session for {@code caller}, or null if a plaintext connection to {@link #clientAddress} is enough. */
-    default @Nullable SessionRoute route(List<Proof> caller) {
-        return null;
-    }
+    @Nullable
+    SessionRoute route(List<Proof> caller);
 
     /** Returns the address under which the console lists this server. It differs from those of the other members. */
-    default HostPort listedAddress() {
-        return clientAddress();
-    }
+    HostPort listedAddress();
 
     /** The request that runs a four-letter word on another member, and sockets that identify this server to it. */
     record MemberRoute(URI uri, SSLSocketFactory sockets) {}
 
     /** Returns how to run {@code word} on the member at {@code host}, or null if members cannot identify each other. */
-    default @Nullable MemberRoute memberRoute(String host, String word) {
-        return null;
-    }
+    @Nullable
+    MemberRoute memberRoute(String host, String word);
 
     /** Whether {@code caller} may see {@code cons} and {@code dump}, which {@link #answerWord} runs regardless of the whitelist. */
-    default boolean mayListSessions(List<Proof> caller) {
-        return mayMonitor(caller);
-    }
+    boolean mayListSessions(List<Proof> caller);
 
     /** Whether {@link #clientAddress} accepts only TLS. */
-    default boolean isTlsOnly() {
-        return false;
-    }
+    boolean isTlsOnly();
 
     /** Whether the server has {@code matriarch.isolation}. */
-    default boolean isolates() {
-        return false;
-    }
+    boolean isolates();
 
     /** Whether the isolation policy lets {@code caller} see the sessions and addresses of all clients. */
-    default boolean mayMonitor(List<Proof> caller) {
-        return !isolates();
-    }
+    boolean mayMonitor(List<Proof> caller);
 
     /** Runs a four-letter word without a connection. The lists of clients are complete, so show them only after {@link #mayMonitor}. */
-    default CompletableFuture<String> answerWord(String word) {
-        return CompletableFuture.failedFuture(
-                new UnsupportedOperationException("this server has no four-letter words"));
-    }
+    CompletableFuture<String> answerWord(String word);
 
     /** Returns the size in bytes of the largest request that the server accepts ({@code jute.maxbuffer}). */
-    default int maxRequestBytes() {
-        return ServerConfig.DEFAULT_JUTE_MAX_BUFFER;
-    }
+    int maxRequestBytes();
 
     /** Returns the zxid of the newest transaction that clients can see. Fails if the server keeps no transaction log. */
     CompletableFuture<Zxid> applied();
@@ -125,14 +107,10 @@ public interface PageServer {
     CompletableFuture<ChangeHistory.Page> changes(List<Proof> caller, String path, ChangeHistory.Position from);
 
     /** Returns the newest changes to {@code path} and its descendants that {@code caller} is allowed to see, up to {@code until} or now. */
-    default CompletableFuture<HistoryPage> history(List<Proof> caller, String path, @Nullable Zxid until) {
-        return CompletableFuture.failedFuture(new UnsupportedOperationException("this server keeps no history"));
-    }
+    CompletableFuture<HistoryPage> history(List<Proof> caller, String path, @Nullable Zxid until);
 
     /** Returns the data that a transaction wrote to {@code path}, or null if there is no such write that {@code caller} may see. */
-    default CompletableFuture<@Nullable Bytes> dataAt(List<Proof> caller, String path, Zxid zxid) {
-        return CompletableFuture.failedFuture(new UnsupportedOperationException("this server keeps no history"));
-    }
+    CompletableFuture<@Nullable Bytes> dataAt(List<Proof> caller, String path, Zxid zxid);
 
     /**
      * Returns a bounded list of the public paths that a session watches, or null if its client is not connected to this server. With

@@ -226,7 +226,6 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
     private void append(JuteWriter scratch) {
         if (phase == Phase.FRAMES) {
             framesSent++;
-            port.countSent();
             if (!outbox.isTouched()) {
                 outbox.keepAtMost(port.spareBytes());
             }

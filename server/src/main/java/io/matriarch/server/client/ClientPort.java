@@ -89,8 +89,6 @@ public final class ClientPort {
     private final ClientCertificates certificates = new ClientCertificates(TlsContext.expiryNotice());
     private final boolean isUnified;
     private final boolean keepsEmptySubject;
-    private long framesReceived;
-    private long framesSent;
 
     private final ClientMetrics metrics;
     private final ClientProofs proofs;
@@ -289,16 +287,6 @@ public final class ClientPort {
                 || remote.getAddress().isLoopbackAddress());
     }
 
-    /** Returns the number of frames received from clients since startup. */
-    public long framesReceived() {
-        return framesReceived;
-    }
-
-    /** Returns the number of frames sent to clients since startup. */
-    public long framesSent() {
-        return framesSent;
-    }
-
     // --- for the links -----------------------------------------------------------------------------------------------
 
     boolean admit(ClientLink link) {
@@ -441,16 +429,11 @@ public final class ClientPort {
     }
 
     void received(LinkId id, Bytes frame) {
-        framesReceived++;
         events.add(new Event.ClientFrame(id, frame));
     }
 
     Executor nextTurn() {
         return nextTurn;
-    }
-
-    void countSent() {
-        framesSent++;
     }
 
     /** Counts and logs an overload that concerns the session or the address {@code subject}. */

@@ -108,13 +108,8 @@ public final class ChangeHistory {
      * Returns the changes to {@code path} and its descendants after {@code from}.
      *
      * @param upTo the newest committed transaction
-     * @param mayRead whether the reader may see a znode with the given ACL
+     * @param mayRead whether the reader may see a znode with the given path and ACL
      */
-    public Page read(String path, Position from, Zxid upTo, Predicate<List<Acl>> mayRead) throws IOException {
-        return readFor(path, from, upTo, (at, acl) -> mayRead.test(acl));
-    }
-
-    /** Like {@link #read}, for a reader whose access also depends on the path of a znode. */
     public Page readFor(String path, Position from, Zxid upTo, BiPredicate<String, List<Acl>> mayRead)
             throws IOException {
         Part part = part(path, from, upTo, false);

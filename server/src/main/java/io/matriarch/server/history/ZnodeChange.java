@@ -155,11 +155,11 @@ public record ZnodeChange(
     }
 
     /** Returns a copy without the data, which keeps the whole log record in memory. */
-    public ZnodeChange withoutData() {
+    ZnodeChange withoutData() {
         return data == null ? this : new ZnodeChange(header, operation, path, detail, null, acl);
     }
 
-    public ZnodeChange withoutAcl() {
+    ZnodeChange withoutAcl() {
         return new ZnodeChange(header, operation, path, detail, data, null);
     }
 

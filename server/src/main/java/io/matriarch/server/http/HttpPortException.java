@@ -3,7 +3,7 @@ package io.matriarch.server.http;
 import java.io.Serial;
 
 /** Thrown when a port cannot be bound. The message names the port and the cause. */
-public final class HttpPortException extends RuntimeException {
+final class HttpPortException extends RuntimeException {
     @Serial
     private static final long serialVersionUID = 1L;
 

@@ -1,7 +1,6 @@
 package io.matriarch.server.link;
 
 import io.matriarch.wire.Bytes;
-import io.netty.buffer.ByteBuf;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
@@ -19,14 +18,6 @@ public final class ReceiveBuffer {
     private byte[] array = NONE;
     private int start;
     private int end;
-
-    /** Appends all readable bytes of {@code source}. The caller must still release it. */
-    public void append(ByteBuf source) {
-        int count = source.readableBytes();
-        reserve(count);
-        source.readBytes(array, end, count);
-        end += count;
-    }
 
     /** Appends the remaining bytes of {@code source}. */
     public void append(ByteBuffer source) {

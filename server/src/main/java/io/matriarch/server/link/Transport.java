@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("FutureReturnValueIgnored") // a failed write or close closes the channel, which is handled
 public final class Transport {
     /** A system property that is accepted and has no effect. The server always uses the JDK's selector (ADR 13). */
-    public static final String KIND_PROPERTY = "matriarch.transport";
+    static final String KIND_PROPERTY = "matriarch.transport";
 
     private final EventLoopGroup group;
     private final EventLoop loop;

@@ -12,7 +12,7 @@ public final class Counter {
     }
 
     /** Adds {@code amount}, which must not be negative. */
-    public void add(long amount) {
+    void add(long amount) {
         value.add(amount);
     }
 

@@ -34,12 +34,12 @@ public record Family(String name, Type type, String help, List<Sample> samples) 
     record Spread(Distribution distribution) implements Value {}
 
     /** Returns a gauge without labels. */
-    public static Family gauge(String name, String help, Number value) {
+    static Family gauge(String name, String help, Number value) {
         return new Family(name, Type.GAUGE, help, List.of(new Sample(Map.of(), new Amount(value))));
     }
 
     /** Returns a counter without labels, for a value that is maintained elsewhere. */
-    public static Family counter(String name, String help, Number value) {
+    static Family counter(String name, String help, Number value) {
         return new Family(name, Type.COUNTER, help, List.of(new Sample(Map.of(), new Amount(value))));
     }
 }

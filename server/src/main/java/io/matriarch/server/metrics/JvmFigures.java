@@ -37,7 +37,7 @@ public final class JvmFigures {
     private JvmFigures() {}
 
     /** Reads all JVM and process metrics. This takes about a millisecond. */
-    public static List<Family> read() {
+    static List<Family> read() {
         JvmFigures jvm = new JvmFigures();
         jvm.memory();
         jvm.garbageCollection();

@@ -22,7 +22,7 @@ public final class Latency {
     }
 
     /** Records one duration. */
-    public void addMillis(long millis) {
+    void addMillis(long millis) {
         micros.add(Math.max(0, millis * MICROS_PER_MILLI));
     }
 

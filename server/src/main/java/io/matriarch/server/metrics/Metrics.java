@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Metrics {
     /** Compat: the only label name that ZooKeeper uses. */
-    public static final String LABEL = "key";
+    static final String LABEL = "key";
 
     /**
      * The number of checks for which a deleted top-level znode keeps its metrics. A write is measured before it is applied, and a znode such
@@ -49,14 +49,14 @@ public final class Metrics {
     }
 
     /** Registers a single-writer counter for the request path. */
-    public Tally tally(String name, String help) {
+    Tally tally(String name, String help) {
         Tally tally = new Tally();
         resets.put(name, tally::reset);
         return single(name, Family.Type.COUNTER, help, tally, each -> new Amount(each.value()));
     }
 
     /** Registers a counter with one instance per key. */
-    public Keyed<Counter> counters(String name, String help) {
+    Keyed<Counter> counters(String name, String help) {
         Keyed<Counter> counters = new Keyed<>(Counter::new);
         resets.put(name, () -> counters.all().values().forEach(Counter::reset));
         return keyed(name, Family.Type.COUNTER, help, counters, each -> new Amount(each.value()));
@@ -68,18 +68,18 @@ public final class Metrics {
     }
 
     /** Registers a summary with one instance per key. */
-    public Keyed<Summary> summaries(String name, Detail detail, String help) {
+    Keyed<Summary> summaries(String name, Detail detail, String help) {
         Keyed<Summary> summaries = new Keyed<>(() -> new Summary(periods, 1));
         return keyed(name, typeOf(detail), help, summaries, each -> new Spread(each.read()));
     }
 
     /** Registers a summary of durations, reported in milliseconds. */
-    public Latency latency(String name, Detail detail, String help) {
+    Latency latency(String name, Detail detail, String help) {
         return single(name, typeOf(detail), help, new Latency(periods), each -> new Spread(each.read()));
     }
 
     /** Registers a summary of durations with one instance per key. */
-    public Keyed<Latency> latencies(String name, Detail detail, String help) {
+    Keyed<Latency> latencies(String name, Detail detail, String help) {
         Keyed<Latency> latencies = new Keyed<>(() -> new Latency(periods));
         return keyed(name, typeOf(detail), help, latencies, each -> new Spread(each.read()));
     }
@@ -114,7 +114,7 @@ public final class Metrics {
     }
 
     /** Starts a new quantile period. Call it at a fixed interval. Quantiles cover the current and the previous period. */
-    public void nextPeriod() {
+    void nextPeriod() {
         periods.next();
     }
 

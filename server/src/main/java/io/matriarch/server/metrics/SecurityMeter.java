@@ -25,7 +25,7 @@ public final class SecurityMeter {
     private final AtomicReference<@Nullable HandshakeMeter> handshakes = new AtomicReference<>();
 
     /** Registers the counts in {@code metrics}. Compat: they are gauges, and {@code srst} does not reset them. */
-    public SecurityMeter(Metrics metrics) {
+    SecurityMeter(Metrics metrics) {
         this.metrics = metrics;
         failures = metrics.countingGauge(FAILURES, "failed client authentication attempts");
         clearLocal = metrics.countingGauge(PLAINTEXT_LOCAL, "plaintext connections from this machine");

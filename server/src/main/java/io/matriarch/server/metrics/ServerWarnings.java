@@ -28,11 +28,6 @@ public final class ServerWarnings {
         sources.add(source);
     }
 
-    /** Returns the active warnings of all sources, without the path of any znode. */
-    public List<String> active() {
-        return active(path -> false);
-    }
-
     /** Returns the active warnings of all sources, with only those paths of znodes that {@code mayName} accepts. */
     public List<String> active(Predicate<String> mayName) {
         return sources.stream()

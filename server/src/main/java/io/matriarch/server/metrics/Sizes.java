@@ -11,7 +11,7 @@ public final class Sizes {
     private final AtomicIntegerArray sizes = new AtomicIntegerArray(new int[] {-1, -1, -1});
 
     /** Records a size. */
-    public void add(int bytes) {
+    void add(int bytes) {
         sizes.setOpaque(LAST, bytes);
         if (bytes > sizes.getPlain(MAX)) {
             sizes.setOpaque(MAX, bytes);
@@ -21,20 +21,20 @@ public final class Sizes {
         }
     }
 
-    public int last() {
+    int last() {
         return sizes.getOpaque(LAST);
     }
 
-    public int min() {
+    int min() {
         return sizes.getOpaque(MIN);
     }
 
-    public int max() {
+    int max() {
         return sizes.getOpaque(MAX);
     }
 
     /** Resets all three values to -1. */
-    public void reset() {
+    void reset() {
         for (int i = LAST; i <= MAX; i++) {
             sizes.set(i, -1);
         }

@@ -8,7 +8,7 @@ public final class Tally {
     private volatile long valueAtReset;
 
     /** Adds 1. */
-    public void increment() {
+    void increment() {
         add(1);
     }
 

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ElectionWarmUp {
     /** System property: {@code -Dmatriarch.rehearsal=false} disables the warm-up. */
-    public static final String PROPERTY = "matriarch.rehearsal";
+    static final String PROPERTY = "matriarch.rehearsal";
 
     /** The delay lets startup finish first, so that the warm-up does not compete with it for CPU. */
     private static final long DELAY_MILLIS = 2_000;

@@ -44,13 +44,9 @@ public final class ClientProofs {
     /**
      * Creates a verifier for the configured schemes.
      *
+     * @param refusesSasl whether each SASL login fails, as {@code fips-mode} requires of passwords
      * @param warnings receives a message for each failed authentication
      */
-    public ClientProofs(ClientAccess access, EventQueue events, EventLoop loop, Consumer<String> warnings) {
-        this(access, false, events, loop, warnings);
-    }
-
-    /** Creates a verifier that fails each SASL login if {@code refusesSasl}, as {@code fips-mode} requires of passwords. */
     public ClientProofs(
             ClientAccess access, boolean refusesSasl, EventQueue events, EventLoop loop, Consumer<String> warnings) {
         this.refusesSasl = refusesSasl;

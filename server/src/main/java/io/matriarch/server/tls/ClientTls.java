@@ -112,13 +112,8 @@ public final class ClientTls {
 
     /**
      * Returns the identities from the client's certificate, or an empty list if it presented none. Call it when the client starts its
-     * session.
+     * session. With {@code keepsEmptySubject}, all certificates without a subject have the empty identity.
      */
-    public List<Id> identities(Channel channel) {
-        return identities(channel, false);
-    }
-
-    /** As {@link #identities(Channel)}. With {@code keepsEmptySubject}, all certificates without a subject have the empty identity. */
     public List<Id> identities(Channel channel, boolean keepsEmptySubject) {
         if (!isSpokenOn(channel)) {
             if (config.isUnified()) {

@@ -30,18 +30,9 @@ public final class PeerTls implements Gate {
     /**
      * Creates the gate, with the keys of {@code context}.
      *
+     * @param lookup has the members' last known reverse DNS names, which the gate also accepts
      * @param handshakeTimeoutMillis the handshake timeout
      */
-    public PeerTls(
-            TlsContext context,
-            EventLoop loop,
-            AddressBook book,
-            RepeatedWarnings warnings,
-            int handshakeTimeoutMillis) {
-        this(context, loop, book, new NameLookup(loop), warnings, handshakeTimeoutMillis);
-    }
-
-    /** Creates a gate that also accepts the members' last known reverse DNS names in {@code lookup}. */
     public PeerTls(
             TlsContext context,
             EventLoop loop,

@@ -148,12 +148,13 @@ public final class TlsContext {
     }
 
     /** Returns the current context for outgoing connections. */
-    public SslContext client() {
+    SslContext client() {
         return outgoingMaterial().client();
     }
 
     /** Returns null if revocation checking is disabled. */
-    public @Nullable RevocationCheck revocation() {
+    @Nullable
+    RevocationCheck revocation() {
         return material().revocation();
     }
 

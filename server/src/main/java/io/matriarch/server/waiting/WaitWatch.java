@@ -76,12 +76,8 @@ public final class WaitWatch {
      * Creates an inactive watch.
      *
      * @param status supplies the core's status, or null if the core has not started
+     * @param isTooSmall whether this server's heap is too small for the tree
      */
-    public WaitWatch(EventLoop loop, Supplier<@Nullable PeerStatus> status, EventQueue events, Ways ways) {
-        this(loop, status, () -> false, events, ways);
-    }
-
-    /** Creates an inactive watch that also reports when this server's heap is too small for the tree. */
     public WaitWatch(
             EventLoop loop,
             Supplier<@Nullable PeerStatus> status,

@@ -108,7 +108,13 @@ class PeerResumptionTest {
                     .build();
             AddressBook book = new AddressBook(new ServerId(sid), members);
             context = new TlsContext(settings);
-            tls = new PeerTls(context, transport.loop(), book, new RepeatedWarnings(events), 30_000);
+            tls = new PeerTls(
+                    context,
+                    transport.loop(),
+                    book,
+                    new NameLookup(transport.loop()),
+                    new RepeatedWarnings(events),
+                    30_000);
             PeerGates gates = new PeerGates(this, Gate.OPEN);
             election = new ElectionPort(transport, names, new RecordedEvents(), config, book, gates, why -> {});
             QuorumPort.Limits limits = new QuorumPort.Limits(2000, 1_048_575, false, 0);

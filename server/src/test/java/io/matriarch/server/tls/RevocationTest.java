@@ -183,7 +183,13 @@ class RevocationTest {
 
     private QuorumPort port(KeyStoreFile key, KeyStoreFile trusted, AddressBook book) {
         QuorumTls tls = Certificates.tls(key, trusted, true, false, Revocation.CRL);
-        PeerTls gate = new PeerTls(new TlsContext(tls), transport.loop(), book, new RepeatedWarnings(events), 5000);
+        PeerTls gate = new PeerTls(
+                new TlsContext(tls),
+                transport.loop(),
+                book,
+                new NameLookup(transport.loop()),
+                new RepeatedWarnings(events),
+                5000);
         gates.add(gate);
         return new QuorumPort(
                 transport,

@@ -20,7 +20,7 @@ public record VisibleEntries(LongPredicate sessions, Predicate<String> paths) {
 
     /** Whether this is {@link #ALL}. The generated equals is linked on first use, which would stall the event loop. */
     @SuppressWarnings("ReferenceEquality")
-    public boolean isAll() {
+    boolean isAll() {
         return this == ALL;
     }
 

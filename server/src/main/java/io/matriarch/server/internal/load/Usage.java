@@ -29,7 +29,7 @@ public record Usage(long requests, long bytes, long events, long watches) {
     }
 
     /** Adds {@code other} field by field. */
-    public Usage plus(Usage other) {
+    Usage plus(Usage other) {
         return new Usage(
                 requests + other.requests, bytes + other.bytes, events + other.events, watches + other.watches);
     }

@@ -1,5 +1,7 @@
 package io.matriarch.server.internal.log;
 
+import java.util.HexFormat;
+
 /** Escapes untrusted text, such as names, paths and error reasons, so that a log entry stays on one line. */
 public final class LogText {
     private LogText() {}
@@ -37,8 +39,7 @@ public final class LogText {
                 case '\t' -> line.append("\\t");
                 default -> {
                     if (isHidden(c)) {
-                        String hex = Integer.toHexString(c);
-                        line.append("\\u").append("0".repeat(4 - hex.length())).append(hex);
+                        line.append("\\u").append(HexFormat.of().toHexDigits(c));
                     } else {
                         line.append(c);
                     }
