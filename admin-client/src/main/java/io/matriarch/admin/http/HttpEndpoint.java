@@ -4,6 +4,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
@@ -15,6 +16,8 @@ public final class HttpEndpoint implements AutoCloseable {
     private static final String LONGEST_SECONDS = "5";
 
     private static final List<String> METHODS = List.of("GET", "HEAD", "OPTIONS");
+
+    public static final String TEXT = "text/plain; charset=utf-8";
 
     private final HttpServer server;
     private final ExchangeThreads threads = new ExchangeThreads();
@@ -70,6 +73,18 @@ public final class HttpEndpoint implements AutoCloseable {
             } else {
                 responder.respond(exchange, method.equals("GET"));
             }
+        }
+    }
+
+    /** Sends a response that must not be cached. */
+    public static void send(HttpExchange exchange, boolean isBodyWanted, int status, String type, String text)
+            throws IOException {
+        byte[] body = text.getBytes(StandardCharsets.UTF_8);
+        exchange.getResponseHeaders().set("Content-Type", type);
+        exchange.getResponseHeaders().set("Cache-Control", "no-store");
+        exchange.sendResponseHeaders(status, isBodyWanted ? body.length : -1);
+        if (isBodyWanted) {
+            exchange.getResponseBody().write(body);
         }
     }
 

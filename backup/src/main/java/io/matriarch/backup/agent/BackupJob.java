@@ -44,12 +44,14 @@ public final class BackupJob {
      */
     public void run(Path root, FileSystem files, Runnable onStart) throws IOException, InterruptedException {
         try (BackupDirectory directory = BackupDirectory.open(root, files, listener::warning);
-                AgeMetrics metrics = new AgeMetrics(
-                        root, monitoring.maxAgeMillis(), monitoring.file(), System.currentTimeMillis())) {
+                AgeMetrics metrics = monitoring.address() == null && monitoring.file() == null
+                        ? null
+                        : new AgeMetrics(
+                                root, monitoring.maxAgeMillis(), monitoring.file(), System.currentTimeMillis())) {
             BackupAgent created =
                     new BackupAgent(directory, source, settings, listener, manifest -> export(metrics, manifest));
             agent = created;
-            if (monitoring.address() != null) {
+            if (metrics != null && monitoring.address() != null) {
                 listen(metrics, monitoring.address());
             }
             onStart.run();
@@ -83,9 +85,11 @@ public final class BackupJob {
     }
 
     /** A failure to write the metrics does not stop the backup. The stale file makes the alert fire. */
-    private void export(AgeMetrics metrics, BackupManifest manifest) {
+    private void export(@Nullable AgeMetrics metrics, BackupManifest manifest) {
         try {
-            metrics.update(manifest);
+            if (metrics != null) {
+                metrics.update(manifest);
+            }
         } catch (IOException e) {
             if (!hasMetricsFailed) {
                 listener.warning("cannot write --metrics-file " + monitoring.file() + ": " + FileErrors.describe(e));

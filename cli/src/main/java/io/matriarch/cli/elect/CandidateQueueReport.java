@@ -1,5 +1,6 @@
 package io.matriarch.cli.elect;
 
+import io.matriarch.admin.leader.CandidateDataText;
 import io.matriarch.admin.leader.CandidateZnode;
 import io.matriarch.admin.leader.ElectionQueue;
 import io.matriarch.admin.leader.ElectionState;
@@ -69,10 +70,7 @@ final class CandidateQueueReport {
         JobState job = view.state().job();
         Instant pausedSince = job == null ? null : job.pausedSince();
         if (pausedSince != null) {
-            out.println("  paused since " + TIME.format(pausedSince) + ", for " + span(pausedSince, now)
-                    + (view.state().obstacle() == null || view.state().stuckSince() != null
-                            ? ""
-                            : ", but the leader's older library ignores the pause"));
+            out.println("  paused since " + TIME.format(pausedSince) + ", for " + span(pausedSince, now));
         }
         RunHistory history = view.history();
         if (history != null) {

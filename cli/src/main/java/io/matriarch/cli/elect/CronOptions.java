@@ -1,18 +1,13 @@
 package io.matriarch.cli.elect;
 
-import io.matriarch.candidate.ContentWatch;
-import io.matriarch.candidate.ElectionSession;
-import io.matriarch.candidate.Schedule;
 import io.matriarch.candidate.ScheduledJob;
 import io.matriarch.cli.option.TimeSpan;
-import java.nio.charset.StandardCharsets;
+import io.matriarch.supervisor.elect.CronSettings;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -62,43 +57,21 @@ final class CronOptions {
     }
 
     /** Throws IllegalArgumentException if the expression, the zone or the time limit is invalid. */
-    Schedule schedule() {
+    CronSettings settings() {
         if (timeLimitMillis != null && timeLimitMillis <= 0) {
             throw new IllegalArgumentException(
                     "Invalid --time-limit " + timeLimitMillis + "ms: expected a positive duration, such as 30m.");
         }
         try {
-            return Schedule.cron(
-                    Objects.requireNonNull(expression), zone == null ? ZoneId.systemDefault() : ZoneId.of(zone));
+            return new CronSettings(
+                    Objects.requireNonNull(expression),
+                    zone == null ? null : ZoneId.of(zone),
+                    missedRuns,
+                    retries,
+                    timeLimitMillis == null ? null : Duration.ofMillis(timeLimitMillis));
         } catch (DateTimeException e) {
             throw new IllegalArgumentException(
                     "Invalid --time-zone '" + zone + "': expected a name such as UTC or Europe/Berlin.", e);
         }
-    }
-
-    /** Passes on the schedule in the job's zone. Without {@code --time-zone}, that is known once a leader has stored it. */
-    void followSchedule(Schedule own, ElectionSession session, String path, Consumer<Schedule> listener) {
-        if (zone != null) {
-            listener.accept(own);
-            return;
-        }
-        ContentWatch _ = session.watchContent(
-                path + "/zone", content -> content.flatMap(this::inStoredZone).ifPresent(listener));
-    }
-
-    private Optional<Schedule> inStoredZone(byte[] content) {
-        try {
-            ZoneId stored = ZoneId.of(new String(content, StandardCharsets.UTF_8).strip());
-            return Optional.of(Schedule.cron(Objects.requireNonNull(expression), stored));
-        } catch (DateTimeException | IllegalArgumentException e) {
-            return Optional.empty(); // the leader reports it
-        }
-    }
-
-    /** Throws IllegalArgumentException if an option is invalid. */
-    ScheduledJob.Builder job(ElectionSession session, String path) {
-        ScheduledJob.Builder job =
-                session.job(path, schedule()).missedRuns(missedRuns).retryAbandoned(retries);
-        return timeLimitMillis == null ? job : job.timeLimit(Duration.ofMillis(timeLimitMillis));
     }
 }

@@ -1,46 +1,34 @@
 package io.matriarch.cli.elect;
 
-import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.admin.connection.TlsMismatchException;
-import io.matriarch.admin.http.LocalUsers;
-import io.matriarch.candidate.Candidacy;
-import io.matriarch.candidate.CandidacyBuilder;
-import io.matriarch.candidate.ElectionFollower;
-import io.matriarch.candidate.ElectionSession;
 import io.matriarch.candidate.Layout;
-import io.matriarch.candidate.Schedule;
-import io.matriarch.candidate.ScheduledJob;
 import io.matriarch.cli.contact.AclOption;
 import io.matriarch.cli.contact.ConnectionOptions;
-import io.matriarch.cli.metrics.MetricsEndpoint;
 import io.matriarch.cli.metrics.MetricsOption;
+import io.matriarch.cli.option.ArgumentEncoding;
 import io.matriarch.cli.option.ListenAddress;
 import io.matriarch.cli.option.TimeSpan;
-import io.matriarch.cli.sidecar.LeasePromise;
-import io.matriarch.cli.terminal.MessageOutput;
+import io.matriarch.cli.terminal.ShutdownHooks;
+import io.matriarch.supervisor.MessageOutput;
+import io.matriarch.supervisor.SessionSettings;
+import io.matriarch.supervisor.elect.CandidacySettings;
+import io.matriarch.supervisor.elect.CronSettings;
+import io.matriarch.supervisor.elect.ElectOutput;
+import io.matriarch.supervisor.elect.ElectRun;
+import io.matriarch.supervisor.elect.ElectSettings;
 import io.matriarch.testkit.TestEnsemble;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.EnumSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
 import org.apache.zookeeper.common.PathUtils;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -160,8 +148,7 @@ public final class ElectCommand implements Callable<Integer> {
             "--http",
             "--health");
 
-    /** The time at a stop in which a run that has just finished is still recorded as such. */
-    private static final Duration RECORDING_TIME = Duration.ofSeconds(1);
+    private static final int HUNG_UP = 128 + 1;
 
     @Spec
     private CommandSpec spec;
@@ -204,9 +191,6 @@ public final class ElectCommand implements Callable<Integer> {
 
     @Mixin
     private AclOption acl = new AclOption();
-
-    /** The callers of {@code --http} who see the leader's znode. Set when the credentials are read, which may be possible only once. */
-    private LocalUsers readers = LocalUsers.only(Set.of());
 
     @Option(
             names = "--priority",
@@ -265,63 +249,93 @@ public final class ElectCommand implements Callable<Integer> {
     @Parameters(paramLabel = "COMMAND", description = "The command and its arguments, after --.")
     private List<String> command = List.of();
 
-    private final AtomicReference<LeaderEndpoint.KnownLeader> first =
-            new AtomicReference<>(LeaderEndpoint.KnownLeader.NOTHING);
-
     private final MessageOutput messages =
             new MessageOutput(what -> spec.commandLine().getErr().println("matriarch elect: " + what));
 
-    /** Null without a command. */
-    private volatile @Nullable CommandRunner runner;
-
-    /** The cleanup actions, in reverse order of opening. */
-    private final Deque<Runnable> opened = new ArrayDeque<>();
+    private @Nullable TestEnsemble embedded;
 
     @Override
     public Integer call() throws InterruptedException {
-        Thread signalled = new Thread(() -> {
-            leave();
-            // Otherwise the JVM would exit with the signal's status instead of COMMAND's.
-            CommandRunner stopped = runner;
-            Runtime.getRuntime().halt(stopped == null ? CommandRunner.TERMINATED : stopped.lastStatus());
-        });
         try {
             check();
-            CommandLauncher launcher = command.isEmpty()
-                    ? null
-                    : new CommandLauncher(
-                            command, contextVariable(), stop.policy().signal(), this::say);
+            ElectRun run = new ElectRun(settings(), new Output());
             // A health check may be waiting for the program, for example until a volume is mounted.
-            Optional<String> obstacle = launcher == null || health != null ? Optional.empty() : launcher.obstacle();
+            Optional<String> obstacle = health == null ? run.obstacle() : Optional.empty();
             if (obstacle.isPresent()) {
                 complain(obstacle.get());
-                return CommandProcess.NOT_STARTED;
+                return ElectRun.NOT_STARTED;
             }
-            CompletableFuture<Integer> status;
-            // A signal during the start waits until everything that it must close exists.
-            synchronized (opened) {
-                Runtime.getRuntime().addShutdownHook(signalled);
-                status = cron.isPresent() ? startJob(launcher) : startElection(launcher);
-            }
-            return status.get();
+            return await(run);
         } catch (IOException e) {
             throw usageError("--http " + http + ": " + e.getMessage());
         } catch (IllegalArgumentException e) {
             throw usageError(String.valueOf(e.getMessage()));
         } catch (ExecutionException e) {
             throw new IllegalStateException(e);
-        } finally {
-            leave();
-            forget(signalled);
         }
     }
 
-    private static void forget(Thread signalled) {
+    private int await(ElectRun run) throws IOException, InterruptedException, ExecutionException {
+        Thread signalled = new Thread(() -> {
+            leave(run);
+            // Otherwise the JVM would exit with the signal's status instead of COMMAND's.
+            Runtime.getRuntime().halt(run.lastStatus());
+        });
         try {
-            Runtime.getRuntime().removeShutdownHook(signalled);
-        } catch (IllegalStateException e) {
-            // The JVM is shutting down after a signal. The hook terminates the process.
+            return start(run, signalled).get();
+        } finally {
+            leave(run);
+            ShutdownHooks.remove(signalled);
         }
+    }
+
+    /** Synchronized, so that a signal during the start waits until everything that it must close exists. */
+    private synchronized CompletableFuture<Integer> start(ElectRun run, Thread signalled) throws IOException {
+        Runtime.getRuntime().addShutdownHook(signalled);
+        if (cron.isPresent()) {
+            CronSettings job = cron.settings();
+            return run.startJob(connectString(), job);
+        }
+        CandidacySettings candidacy = candidacy();
+        return run.startElection(connectString(), candidacy);
+    }
+
+    private synchronized void leave(ElectRun run) {
+        run.close();
+        if (embedded != null) {
+            embedded.close();
+            embedded = null;
+        }
+    }
+
+    private ElectSettings settings() {
+        return new ElectSettings(
+                path,
+                new SessionSettings(
+                        connection.client().access(),
+                        acl.entries(connection.context()),
+                        Duration.ofMillis(sessionTimeoutMillis),
+                        mayRejoin),
+                command.isEmpty()
+                        ? null
+                        : new ElectSettings.Program(
+                                command, ArgumentEncoding.typedBytes(command), ArgumentEncoding.charset()),
+                contextVariable(),
+                stop.policy(),
+                metrics.address());
+    }
+
+    private CandidacySettings candidacy() {
+        Duration interval = Duration.ofMillis(healthMillis);
+        Duration timeout =
+                healthTimeoutMillis == null ? interval.multipliedBy(5) : Duration.ofMillis(healthTimeoutMillis);
+        return new CandidacySettings(
+                content,
+                priority,
+                layout,
+                stop.exitPolicy(),
+                http == null ? null : ListenAddress.parse("--http", http),
+                health == null ? null : new CandidacySettings.Health(health, interval, timeout));
     }
 
     private void check() {
@@ -329,7 +343,7 @@ public final class ElectCommand implements Callable<Integer> {
             throw usageError("COMMAND is missing: specify it after --");
         }
         checkElectionIsNamed();
-        if (sessionTimeoutMillis / 4 <= CommandProcess.MARGIN.toMillis()) {
+        if (sessionTimeoutMillis / 4 <= ElectRun.STOP_MARGIN.toMillis()) {
             throw usageError("--session-timeout is too short: it must be 1s or more");
         }
         CronOptions.DEPENDENT.forEach(option -> require(option, "--cron"));
@@ -406,166 +420,6 @@ public final class ElectCommand implements Callable<Integer> {
         return new ParameterException(spec.commandLine(), what);
     }
 
-    /** Prepares the command, if there is one, and returns the builder of the session that guards it. */
-    private ElectionSession.Builder prepare(@Nullable CommandLauncher launcher) {
-        StopSignals.Policy policy = stop.policy();
-        ClientAccess access = connection.client().access();
-        readers = LocalUsers.of(access, List.of());
-        ElectionSession.Builder session = access.apply(ElectionSession.builder(connectString()))
-                .sessionTimeout(Duration.ofMillis(sessionTimeoutMillis))
-                .acl(acl.entries(connection.context()))
-                .shutdownHook(false)
-                .rejoinAfterDataLoss(mayRejoin);
-        if (launcher == null) {
-            LeasePromise.disableLastWill();
-            return session;
-        }
-        CommandGuard guard = new CommandGuard(access.login(), this::complain);
-        opened.push(guard::stop);
-        CommandRunner prepared = new CommandRunner(launcher, guard, policy, stop.grace(), this::complain);
-        runner = prepared;
-        SignalForwarding.start(prepared::signal, this::complain);
-        return session.witness(() -> guard);
-    }
-
-    private CompletableFuture<Integer> startJob(@Nullable CommandLauncher launcher) {
-        Schedule schedule = cron.schedule();
-        CompletableFuture<Integer> status = new CompletableFuture<>();
-        long startNanos = System.nanoTime();
-        ElectionSession session = prepare(launcher)
-                .onWarning(unlessAboutWill(this::complain))
-                .denied(why -> {
-                    complain(why);
-                    // A later denial is retried, because the credentials have probably worked before.
-                    if (System.nanoTime() - startNanos < TimeUnit.MILLISECONDS.toNanos(sessionTimeoutMillis)) {
-                        status.complete(CommandSupervisor.CANNOT_JOIN);
-                    }
-                })
-                .start();
-        opened.push(session::close);
-        CommandRunner prepared = Objects.requireNonNull(runner);
-        CronMetrics runs = new CronMetrics(path);
-        serveMetrics(session).ifPresent(endpoint -> endpoint.add(runs));
-        ScheduledJob job = new CronWork(prepared, runs, this::say, this::complain).start(cron.job(session, path));
-        // The command is stopped by then, so an unreachable server need not delay the exit.
-        opened.push(() -> {
-            boolean isClosed = closeAsync(job, RECORDING_TIME)
-                    .thenApply(nothing -> true)
-                    .completeOnTimeout(false, CommandSupervisor.RECONNECTION_SECONDS, TimeUnit.SECONDS)
-                    .join();
-            if (!isClosed) {
-                complain(
-                        "stopping without a server: a run that has ended since the connection was lost counts as abandoned");
-            }
-        });
-        opened.push(prepared::close);
-        // Runs first. A job that is being closed shortens its reservation, in case this process is killed.
-        opened.push(() -> {
-            CompletableFuture<Void> _ = closeAsync(job, ChronoUnit.FOREVER.getDuration());
-        });
-        cron.followSchedule(
-                schedule, session, path, known -> say("the next scheduled time is " + known.next(Instant.now())));
-        return status;
-    }
-
-    private static CompletableFuture<Void> closeAsync(ScheduledJob job, Duration timeout) {
-        return CompletableFuture.runAsync(() -> job.close(timeout), task -> {
-            Thread closer = new Thread(task, "matriarch-job-close");
-            closer.setDaemon(true);
-            closer.start();
-        });
-    }
-
-    /** Call it before joining, so that a port conflict cannot cause an unnecessary leader change. */
-    private Optional<MetricsEndpoint> serveMetrics(ElectionSession session) {
-        Optional<MetricsEndpoint> served = metrics.serve(session, this::say);
-        served.ifPresent(endpoint -> opened.push(endpoint::close));
-        return served;
-    }
-
-    /** The guard reports a missing last will itself. */
-    private static Consumer<String> unlessAboutWill(Consumer<String> output) {
-        return warning -> {
-            if (!warning.startsWith("no last will")) {
-                output.accept(warning);
-            }
-        };
-    }
-
-    private CompletableFuture<Integer> startElection(@Nullable CommandLauncher launcher) throws IOException {
-        ExecutorService listeners = Executors.newSingleThreadExecutor(task -> {
-            Thread thread = new Thread(task, "service");
-            thread.setDaemon(true);
-            return thread;
-        });
-        CommandSupervisor.Options options = stop.supervision();
-        ElectionSession.Builder builder = prepare(launcher);
-        LeasePromise reportedLease = new LeasePromise();
-        CommandSupervisor service = new CommandSupervisor(options, runner, reportedLease, this::say, this::complain);
-        ElectionSession session = builder.onWarning(unlessAboutWill(service::warn))
-                .denied(why -> listeners.execute(() -> service.denied(why)))
-                .start();
-        opened.push(session::close);
-        ElectionFollower follower = session.follow(path)
-                .listener(leader -> first.set(new LeaderEndpoint.KnownLeader(true, leader.orElse(null))))
-                .start();
-        opened.push(follower::close);
-        AtomicReference<@Nullable Candidacy> standing = new AtomicReference<>();
-        if (http != null) {
-            // Bind before joining, so that a port conflict cannot cause an unnecessary leader change.
-            LeaderEndpoint endpoint = new LeaderEndpoint(
-                    ListenAddress.parse("--http", http),
-                    path,
-                    () -> Optional.ofNullable(standing.get())
-                            .flatMap(Candidacy::leadership)
-                            .filter(service::isServing),
-                    reportedLease,
-                    first::get,
-                    readers);
-            opened.push(endpoint::close);
-            say("serving GET /leader on port " + endpoint.port());
-        }
-        Optional<MetricsEndpoint> exported = serveMetrics(session);
-        Candidacy candidacy = join(session, service, listeners);
-        exported.ifPresent(endpoint -> endpoint.addCandidacy(candidacy));
-        standing.set(candidacy);
-        Duration timeout = Duration.ofMillis(sessionTimeoutMillis);
-        opened.push(() -> service.leave(candidacy, timeout));
-        opened.push(() -> standing.set(null)); // load balancers must see a drain at once
-        service.setCandidacy(candidacy);
-        if (options.skipStatus() != null) {
-            CompletableFuture.delayedExecutor(sessionTimeoutMillis, TimeUnit.MILLISECONDS, listeners)
-                    .execute(() -> service.joinTimedOut(timeout));
-        }
-        return service.status();
-    }
-
-    private Candidacy join(ElectionSession session, CommandSupervisor service, ExecutorService listeners) {
-        return withHealth(session.candidacy(path))
-                .layout(layout)
-                .priority(priority)
-                .content(content)
-                .executor(listeners)
-                .listener(service)
-                .drain(service::drain)
-                .overrun(service::overrun)
-                .start();
-    }
-
-    private CandidacyBuilder withHealth(CandidacyBuilder candidacy) {
-        String check = health;
-        if (check == null) {
-            return candidacy;
-        }
-        Duration interval = Duration.ofMillis(healthMillis);
-        Duration timeout =
-                healthTimeoutMillis == null ? interval.multipliedBy(5) : Duration.ofMillis(healthTimeoutMillis);
-        HealthCommand healthCommand = new HealthCommand(check, contextVariable(), timeout, this::complain);
-        opened.push(healthCommand::close);
-        // The command's own timeout expires first. The library's timeout also covers a slow start or kill.
-        return candidacy.healthy(healthCommand, interval, timeout.plusSeconds(1));
-    }
-
     /** Passes {@code --context} on to the commands. They inherit the other ways to select a context. */
     private Map<String, String> contextVariable() {
         List<String> arguments = connection.client().arguments();
@@ -581,19 +435,27 @@ public final class ElectCommand implements Callable<Integer> {
             return named;
         }
         TestEnsemble own = TestEnsemble.start(1);
-        opened.push(own::close);
+        embedded = own;
         complain("using an embedded server, so every instance that is started like this one leads. Use"
                 + " it only to try elect. Other instances can join this one with --servers "
                 + own.connectString() + " --path " + path);
         return own.connectString();
     }
 
-    /** Closes all resources. A concurrent caller blocks until the cleanup has finished. */
-    private void leave() {
-        synchronized (opened) {
-            while (!opened.isEmpty()) {
-                opened.pop().run();
-            }
+    private final class Output implements ElectOutput {
+        @Override
+        public void info(String message) {
+            say(message);
+        }
+
+        @Override
+        public void error(String message) {
+            complain(message);
+        }
+
+        @Override
+        public void terminalClosed() {
+            System.exit(HUNG_UP);
         }
     }
 

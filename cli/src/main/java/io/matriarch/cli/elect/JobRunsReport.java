@@ -1,5 +1,6 @@
 package io.matriarch.cli.elect;
 
+import io.matriarch.admin.leader.CandidateDataText;
 import io.matriarch.admin.leader.RunHistory;
 import io.matriarch.candidate.JobRun;
 import io.matriarch.candidate.internal.job.SilentRun;

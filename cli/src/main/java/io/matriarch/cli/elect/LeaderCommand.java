@@ -72,12 +72,10 @@ import picocli.CommandLine.Spec;
                     + " znode as well: ACLs are not inherited, and any client that may change its children can remove"
                     + " the leader.",
             "%nOther libraries:",
-            "Curator, kazoo, Mesos and older releases of Matriarch's library ignore requests, as do the"
-                    + " library's locks. If such a candidate leads, the command refuses at once and names it. Its"
+            "Curator, kazoo and Mesos ignore requests, as do the locks of Matriarch's"
+                    + " library. If such a candidate leads, the command refuses at once and names it. Its"
                     + " znode has no host name, but the console's Sessions view shows the address of its session. The"
                     + " sidecar's /lock does obey a step-down, so its holder loses the lock.",
-            "%nAn older instance of a job ignores a pause when it becomes the leader. pause warns about"
-                    + " these instances. resume works with any leader.",
         })
 public final class LeaderCommand implements Callable<Integer> {
     /** How often --watch reads without a notification. This also refreshes a listing, which sets no watches. */

@@ -1,6 +1,8 @@
 package io.matriarch.cli.elect;
 
 import io.matriarch.cli.option.TimeSpan;
+import io.matriarch.supervisor.elect.ExitPolicy;
+import io.matriarch.supervisor.elect.StopPolicy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -31,7 +33,7 @@ final class StopOptions {
             paramLabel = "MODE",
             description = "Processes that get the stop signal: MAIN, ALL, or AUTO for the main process and the"
                     + " foreground command of a wrapper script. Default: AUTO.")
-    private StopSignals.Mode mode = StopSignals.Mode.AUTO;
+    private StopPolicy.Mode mode = StopPolicy.Mode.AUTO;
 
     @Option(names = "--once", description = "Exit when leadership is lost, instead of rejoining the election.")
     private boolean isOnce;
@@ -64,24 +66,19 @@ final class StopOptions {
             description = "With --no-wait: the exit status if COMMAND is skipped. Default: 0.")
     private int skipStatus;
 
-    @Nullable
-    Duration grace() {
-        return graceMillis == null ? null : Duration.ofMillis(graceMillis);
-    }
-
     /** Throws IllegalArgumentException if the stop signal is invalid. */
-    StopSignals.Policy policy() {
+    StopPolicy policy() {
         String name = signal.toUpperCase(Locale.ROOT).replaceFirst("^SIG", "");
         if (!SIGNALS.contains(name)) {
             throw new IllegalArgumentException(
                     "Invalid --stop-signal '" + signal + "': expected one of " + String.join(", ", SIGNALS) + ".");
         }
-        return new StopSignals.Policy(name, mode);
+        return new StopPolicy(name, mode, graceMillis == null ? null : Duration.ofMillis(graceMillis));
     }
 
     /** Throws IllegalArgumentException if an exit status is invalid. */
-    CommandSupervisor.Options supervision() {
-        return new CommandSupervisor.Options(
+    ExitPolicy exitPolicy() {
+        return new ExitPolicy(
                 isOnce || noWait,
                 isAgain,
                 Duration.ofMillis(restMillis),

@@ -1,6 +1,6 @@
 /**
- * {@code matriarch elect} and {@code matriarch leader}: leader election for services written in any language. Start at {@code
- * ElectCommand}. May use: the candidate library, and a test kit server for {@code --embedded-server}.
+ * The options and the output of {@code matriarch elect} and {@code matriarch leader}. The work is in {@code supervisor.elect} and {@code
+ * admin.leader}. May also use a test kit server, for {@code --embedded-server}.
  */
 @NullMarked
 package io.matriarch.cli.elect;

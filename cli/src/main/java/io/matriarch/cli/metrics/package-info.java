@@ -1,7 +1,4 @@
-/**
- * The metrics and probes of {@code elect} and the sidecar. Start at {@code MetricsOption}. May use: the candidate library, Micrometer and
- * the admin client's HTTP endpoint.
- */
+/** The option {@code --metrics} of {@code elect} and the sidecar. */
 @NullMarked
 package io.matriarch.cli.metrics;
 

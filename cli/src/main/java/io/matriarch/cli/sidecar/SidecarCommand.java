@@ -3,15 +3,13 @@ package io.matriarch.cli.sidecar;
 import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.admin.connection.TlsMismatchException;
 import io.matriarch.admin.http.LocalUsers;
-import io.matriarch.candidate.ElectionSession;
-import io.matriarch.candidate.internal.session.WarningLimiter;
 import io.matriarch.candidate.internal.znode.ProcessIdentity;
 import io.matriarch.cli.contact.AclOption;
 import io.matriarch.cli.contact.ConnectionOptions;
-import io.matriarch.cli.metrics.MetricsEndpoint;
 import io.matriarch.cli.metrics.MetricsOption;
 import io.matriarch.cli.option.TimeSpan;
-import io.matriarch.cli.terminal.MessageOutput;
+import io.matriarch.supervisor.SessionSettings;
+import io.matriarch.supervisor.sidecar.Sidecar;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -135,48 +133,38 @@ public final class SidecarCommand implements Callable<Integer> {
         } catch (IllegalArgumentException e) {
             throw usageError("Invalid --name '" + name + "': " + e.getMessage() + ".");
         }
-        SocketAddress address = address();
-        ClientAccess access = access();
-        LocalUsers users = users(address, access);
-        // The session and each candidacy report some warnings both, and repeat them on every retry.
-        WarningLimiter warnings = new WarningLimiter(new MessageOutput(this::say)::post, Runnable::run);
-        ElectionSession session = session(servers, access, warnings);
-        SidecarServer server;
-        Optional<MetricsEndpoint> exported = serveMetrics(session);
-        ElectionMonitor monitor = new ElectionMonitor(session, exported.orElse(null), this::say, warnings::report);
-        try {
-            Duration silence = Duration.ofMillis(sessionTimeoutMillis / 2);
-            server = new SidecarServer(address, users, session, monitor, silence, maxConnections);
-        } catch (IOException e) {
-            exported.ifPresent(MetricsEndpoint::close);
-            session.close();
-            throw usageError("cannot listen on " + listen + ": " + e.getMessage());
+        if (sessionTimeoutMillis < MIN_TIMEOUT_MILLIS) {
+            throw usageError("--session-timeout is too short: it must be 1s or more");
         }
+        Sidecar sidecar = start(servers);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
             say("stopping when the leases of all services have ended");
-            server.close();
-            session.close();
+            sidecar.close();
         }));
-        say("listening on " + server.address());
+        say("listening on " + sidecar.address());
         new CountDownLatch(1).await();
         return ExitCode.OK;
     }
 
-    private ClientAccess access() {
+    private Sidecar start(String servers) {
+        SocketAddress address = address();
         try {
-            return connection.client().access();
+            ClientAccess access = connection.client().access();
+            LocalUsers users = users(address, access);
+            SessionSettings session = new SessionSettings(
+                    access, acl.entries(connection.context()), Duration.ofMillis(sessionTimeoutMillis), mayRejoin);
+            return new Sidecar(
+                    new Sidecar.Settings(servers, session, address, users, maxConnections, metrics.address()),
+                    this::say);
         } catch (IllegalArgumentException e) {
             throw usageError(String.valueOf(e.getMessage()));
+        } catch (IOException e) {
+            throw usageError("cannot listen on " + listen + ": " + e.getMessage());
         }
     }
 
     private LocalUsers users(SocketAddress address, ClientAccess access) {
-        LocalUsers users;
-        try {
-            users = LocalUsers.of(access, allowedUsers);
-        } catch (IllegalArgumentException e) {
-            throw usageError(String.valueOf(e.getMessage()));
-        }
+        LocalUsers users = LocalUsers.of(access, allowedUsers);
         boolean isTcp = address instanceof InetSocketAddress;
         if (!isTcp && !allowedUsers.isEmpty()) {
             throw usageError(
@@ -187,36 +175,6 @@ public final class SidecarCommand implements Callable<Integer> {
                             + " sidecar's credentials. Give --listen the path of a Unix socket.");
         }
         return users;
-    }
-
-    private Optional<MetricsEndpoint> serveMetrics(ElectionSession session) {
-        try {
-            return metrics.serve(session, this::say);
-        } catch (IllegalArgumentException e) {
-            session.close();
-            throw usageError(String.valueOf(e.getMessage()));
-        }
-    }
-
-    private ElectionSession session(String servers, ClientAccess access, WarningLimiter warnings) {
-        if (sessionTimeoutMillis < MIN_TIMEOUT_MILLIS) {
-            throw usageError("--session-timeout is too short: it must be 1s or more");
-        }
-        LeasePromise.disableLastWill();
-        try {
-            return access.apply(ElectionSession.builder(servers))
-                    .sessionTimeout(Duration.ofMillis(sessionTimeoutMillis))
-                    .acl(acl.entries(connection.context()))
-                    .rejoinAfterDataLoss(mayRejoin)
-                    .shutdownHook(false)
-                    .onWarning(warnings::report)
-                    // A closed stream can no longer report that its znode may not be deleted, which blocks the
-                    // election.
-                    .denied(why -> warnings.report(why + "; retrying"))
-                    .start();
-        } catch (IllegalArgumentException e) {
-            throw usageError(String.valueOf(e.getMessage()));
-        }
     }
 
     private SocketAddress address() {

@@ -1,7 +1,4 @@
-/**
- * {@code matriarch sidecar}: elections and locks for the services of one host, over one streaming HTTP request each. Start at {@code
- * SidecarCommand}. May use: the candidate library and Netty.
- */
+/** The options of {@code matriarch sidecar}. The work is in {@code supervisor.sidecar}. */
 @NullMarked
 package io.matriarch.cli.sidecar;
 

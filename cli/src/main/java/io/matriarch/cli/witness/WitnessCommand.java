@@ -3,6 +3,7 @@ package io.matriarch.cli.witness;
 import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.admin.http.LocalUsers;
 import io.matriarch.cli.contact.ConnectionOptions;
+import io.matriarch.supervisor.witness.WitnessService;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-/** {@code matriarch witness}: closes the session of a local process when it dies, if it has registered a last will. */
+/** The options of {@code matriarch witness}. The work is in {@code supervisor.witness}. */
 @NullMarked
 package io.matriarch.cli.witness;
 

@@ -503,10 +503,10 @@ class BackupCommandTest {
     }
 
     private static long currentMillisIn(String metrics) {
-        Matcher value = Pattern.compile("matriarch_backup_current_timestamp_seconds\\{.*} (\\d+)\\.(\\d{3})")
+        Matcher value = Pattern.compile("matriarch_backup_current_timestamp_seconds\\{.*} (\\S+)")
                 .matcher(metrics);
         assertThat(value.find()).as(metrics).isTrue();
-        return Long.parseLong(value.group(1) + value.group(2));
+        return Math.round(Double.parseDouble(value.group(1)) * 1000);
     }
 
     /** Creates znodes through leader changes, and returns the zxid of the last. */

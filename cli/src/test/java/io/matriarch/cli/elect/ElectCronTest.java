@@ -1,6 +1,6 @@
 package io.matriarch.cli.elect;
 
-import static io.matriarch.cli.HttpGet.get;
+import static io.matriarch.admin.HttpGet.get;
 import static io.matriarch.cli.elect.ElectFixture.IDLE;
 import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;

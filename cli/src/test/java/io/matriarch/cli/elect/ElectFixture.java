@@ -2,6 +2,8 @@ package io.matriarch.cli.elect;
 
 import io.matriarch.testkit.TestEnsemble;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.zookeeper.ZooKeeper;
@@ -50,6 +52,17 @@ final class ElectFixture implements BeforeEachCallback, AfterEachCallback {
             }
         } finally {
             client.close();
+        }
+    }
+
+    /** A zombie counts as exited, because its parent may never reap it. */
+    static boolean isRunning(ProcessHandle process) {
+        try {
+            return process.isAlive()
+                    && !Files.readString(Path.of("/proc/" + process.pid() + "/stat"))
+                            .contains(") Z ");
+        } catch (IOException e) {
+            return process.isAlive();
         }
     }
 }

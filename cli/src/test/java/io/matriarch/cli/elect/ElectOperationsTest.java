@@ -1,13 +1,13 @@
 package io.matriarch.cli.elect;
 
-import static io.matriarch.cli.HttpGet.get;
+import static io.matriarch.admin.HttpGet.get;
 import static io.matriarch.cli.elect.ElectFixture.IDLE;
 import static io.matriarch.cli.elect.ElectFixture.PATH;
 import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.admin.StepDownRequests;
 import io.matriarch.candidate.Candidacy;
-import io.matriarch.cli.StepDownRequests;
 import io.matriarch.junit.VerifyTier;
 import java.nio.file.Files;
 import java.nio.file.Path;

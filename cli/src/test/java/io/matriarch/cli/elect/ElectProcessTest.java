@@ -3,6 +3,7 @@ package io.matriarch.cli.elect;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.candidate.ElectionSession;
+import io.matriarch.harness.await.Await;
 import io.matriarch.harness.process.ProcessCommand;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.testkit.TestEnsemble;
@@ -19,7 +20,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -199,11 +199,9 @@ class ElectProcessTest {
         return ProcessHandle.of(Long.parseLong(Files.readAllLines(fifo).get(0))).orElseThrow();
     }
 
-    private static void assertKilled(ProcessHandle process) throws InterruptedException {
+    private static void assertKilled(ProcessHandle process) {
         try {
-            assertThat(new ProcessTree(process, UUID.randomUUID().toString()).isGoneWithin(Duration.ofSeconds(20)))
-                    .as("process %s has ended", process)
-                    .isTrue();
+            Await.await().atMost(Duration.ofSeconds(20)).until(() -> !ElectFixture.isRunning(process));
         } finally {
             process.destroyForcibly();
         }
@@ -277,7 +275,7 @@ class ElectProcessTest {
         first.process().destroy();
         second.await("leading in term");
         assertThat(get(secondPort).statusCode()).isEqualTo(200);
-        assertThat(first.status()).isEqualTo(CommandRunner.TERMINATED);
+        assertThat(first.status()).isEqualTo(143);
     }
 
     private static HttpResponse<String> get(int port) throws IOException, InterruptedException {

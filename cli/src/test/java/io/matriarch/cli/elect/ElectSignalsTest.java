@@ -114,7 +114,7 @@ class ElectSignalsTest {
         try {
             ProcessHandle.of(Long.parseLong(pids.group(1))).orElseThrow().destroyForcibly();
             leader.status();
-            assertThat(new ProcessTree(worker, "no such mark").living()).isEmpty();
+            assertThat(ElectFixture.isRunning(worker)).isFalse();
         } finally {
             worker.destroyForcibly();
         }
