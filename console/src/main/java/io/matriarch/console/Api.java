@@ -27,6 +27,7 @@ import io.matriarch.server.http.BodyTooLargeException;
 import io.matriarch.server.http.HttpAnswer;
 import io.matriarch.server.http.HttpRequest;
 import io.matriarch.server.internal.load.Usage;
+import io.matriarch.server.json.Json;
 import io.matriarch.sim.world.Playground;
 import io.matriarch.wire.Bytes;
 import java.io.ByteArrayOutputStream;
@@ -43,7 +44,6 @@ import java.util.stream.Stream;
 import org.apache.zookeeper.KeeperException;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Routes requests under {@code /api/v1/}. Handlers run on worker threads and may block on the servers. */
@@ -74,7 +74,6 @@ final class Api {
     private final WriteLimit limit;
     private final Writes writes;
     private final LeaderRequests leaderRequests;
-    private final JsonMapper mapper = JsonMapper.builderWithJackson2Defaults().build();
 
     /**
      * Creates the API.
@@ -276,7 +275,7 @@ final class Api {
 
     private JsonNode description() {
         try (InputStream file = Api.class.getResourceAsStream("openapi.json")) {
-            return mapper.readTree(file);
+            return Json.MAPPER.readTree(file);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read openapi.json from the jar", e);
         }
@@ -334,7 +333,7 @@ final class Api {
         } else if (isRaw) {
             return raw(leader.data().toByteArray());
         }
-        ObjectNode node = mapper.createObjectNode();
+        ObjectNode node = Json.MAPPER.createObjectNode();
         CandidateJson.into(node, leader);
         return json(request, node);
     }
@@ -381,7 +380,8 @@ final class Api {
 
     HttpAnswer refusal(ApiException why) {
         return json(
-                why.status(), mapper.createObjectNode().put("error", why.code()).put("message", why.getMessage()));
+                why.status(),
+                Json.MAPPER.createObjectNode().put("error", why.code()).put("message", why.getMessage()));
     }
 
     /** Responds to a read. Escaping can make JSON six times larger than the data, so the memory is reserved first. */
@@ -404,7 +404,7 @@ final class Api {
     }
 
     private void writeJson(OutputStream out, JsonNode node) {
-        mapper.writeValue(out, node);
+        Json.MAPPER.writeValue(out, node);
     }
 
     /** Exposes what was written without a copy. */

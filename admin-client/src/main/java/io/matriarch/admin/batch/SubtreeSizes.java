@@ -100,11 +100,6 @@ public final class SubtreeSizes {
         } catch (KeeperException.NoAuthException e) {
             level.isEstimate = true;
             return;
-        } catch (KeeperException.BadArgumentsException e) {
-            // An older release cannot list a part of the children.
-            level.isEstimate = true;
-            level.znodesBelow = client.getAllChildrenNumber(parent);
-            return;
         }
         level.isEstimate = page.isPartial();
         level.scale =

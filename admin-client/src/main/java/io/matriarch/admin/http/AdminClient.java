@@ -5,6 +5,7 @@ import io.matriarch.admin.connection.Credentials;
 import io.matriarch.admin.connection.Network;
 import io.matriarch.admin.connection.TimeLimit;
 import io.matriarch.admin.report.Progress;
+import io.matriarch.server.json.Json;
 import io.matriarch.storage.FileSystem;
 import io.matriarch.wire.text.Hex;
 import java.io.IOException;
@@ -28,7 +29,6 @@ import javax.net.ssl.HttpsURLConnection;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Sends commands to the admin port of one server. */
 public final class AdminClient {
@@ -183,7 +183,7 @@ public final class AdminClient {
                 OutputStream body = connection.getOutputStream()) {
             copy(in, body, "Uploaded", size, progress);
         } catch (ProtocolException rejected) {
-            return new Reply(connection.getResponseCode(), new JsonMapper().createObjectNode());
+            return new Reply(connection.getResponseCode(), Json.MAPPER.createObjectNode());
         }
         try {
             return reply(connection);
@@ -313,13 +313,9 @@ public final class AdminClient {
         try (InputStream body = status < HttpURLConnection.HTTP_BAD_REQUEST
                 ? connection.getInputStream()
                 : connection.getErrorStream()) {
-            return new Reply(
-                    status,
-                    JsonMapper.builderWithJackson2Defaults()
-                            .build()
-                            .readTree(body == null ? new byte[0] : body.readNBytes(maxBytes)));
+            return new Reply(status, Json.MAPPER.readTree(body == null ? new byte[0] : body.readNBytes(maxBytes)));
         } catch (JacksonException e) {
-            return new Reply(status, new JsonMapper().createObjectNode());
+            return new Reply(status, Json.MAPPER.createObjectNode());
         }
     }
 

@@ -4,6 +4,7 @@ import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.admin.connection.FourLetterWord;
 import io.matriarch.admin.connection.Network;
+import io.matriarch.server.json.Json;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -11,7 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Finds the admin ports of running Matriarch servers through their client ports. */
 public final class AdminPorts {
@@ -42,8 +42,7 @@ public final class AdminPorts {
 
     private static Optional<AdminUrl> query(Network network, Address server) {
         try {
-            URI own = new URI(JsonMapper.builderWithJackson2Defaults()
-                    .build()
+            URI own = new URI(Json.MAPPER
                     .readTree(FourLetterWord.send(network, server, "peer"))
                     .path("adminUrl")
                     .asString(""));

@@ -1,5 +1,6 @@
 package io.matriarch.admin.journal;
 
+import io.matriarch.server.json.Json;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -7,7 +8,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -21,7 +21,6 @@ public final class ElectionHistory {
     private final List<Election> epochs;
 
     private final List<Election> elections;
-    private final JsonMapper mapper = JsonMapper.builderWithJackson2Defaults().build();
     private final ExplainJson explanation = new ExplainJson();
 
     private ElectionHistory(Collection<String> answers) {
@@ -51,7 +50,7 @@ public final class ElectionHistory {
 
     /** Returns a summary of each election, newest first. */
     public ArrayNode list() {
-        ArrayNode list = mapper.createArrayNode();
+        ArrayNode list = Json.MAPPER.createArrayNode();
         for (int i = elections.size() - 1; i >= 0; i--) {
             list.add(headline(elections.get(i)));
         }
@@ -76,7 +75,8 @@ public final class ElectionHistory {
         LeaderChange change = LeaderChange.of(election);
         Long established = election.establishedMicros();
         long zero = zeroMicros(election);
-        return mapper.createObjectNode()
+        return Json.MAPPER
+                .createObjectNode()
                 .put("id", idOf(election))
                 .put("epoch", election.epoch())
                 .put("leader", change.leader())
@@ -111,7 +111,7 @@ public final class ElectionHistory {
     public ArrayNode leaderships() {
         Map<Long, Long> ahead = new HashMap<>();
         epochs.forEach(election -> election.offsets().forEach((sid, offset) -> ahead.put(sid, offset.aheadMicros())));
-        ArrayNode leaderships = mapper.createArrayNode();
+        ArrayNode leaderships = Json.MAPPER.createArrayNode();
         for (ServerPeriod period : periods(ahead)) {
             if (period.state() == ServerPeriod.State.LEADING) {
                 add(leaderships, "leader", period)
@@ -124,7 +124,7 @@ public final class ElectionHistory {
 
     /** Returns the periods in which each server is known to have been running. A current period has no end time. */
     public ArrayNode runs() {
-        ArrayNode runs = mapper.createArrayNode();
+        ArrayNode runs = Json.MAPPER.createArrayNode();
         for (ServerPeriod period : periods(Map.of())) {
             if (period.state() == ServerPeriod.State.RUNNING) {
                 add(runs, "server", period);

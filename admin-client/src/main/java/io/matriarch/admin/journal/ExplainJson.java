@@ -1,7 +1,7 @@
 package io.matriarch.admin.journal;
 
 import io.matriarch.core.port.TraceEvent;
-import tools.jackson.databind.json.JsonMapper;
+import io.matriarch.server.json.Json;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -10,14 +10,13 @@ import tools.jackson.databind.node.ObjectNode;
  * many JSON parsers do not support 64-bit integers.
  */
 public final class ExplainJson {
-    private final JsonMapper mapper = JsonMapper.builderWithJackson2Defaults().build();
 
     public String of(Election election) {
         return text(node(election));
     }
 
     ObjectNode node(Election election) {
-        ObjectNode root = mapper.createObjectNode();
+        ObjectNode root = Json.MAPPER.createObjectNode();
         root.put("kind", "election");
         root.put("epoch", election.epoch());
         root.put("leader", election.leader());
@@ -47,7 +46,8 @@ public final class ExplainJson {
 
     /** Formats a note about a journal, or about a server that returned none. */
     public String note(String source, String text) {
-        return text(mapper.createObjectNode()
+        return text(Json.MAPPER
+                .createObjectNode()
                 .put("kind", "note")
                 .put("source", source)
                 .put("text", text));
@@ -96,6 +96,6 @@ public final class ExplainJson {
     }
 
     private String text(ObjectNode node) {
-        return mapper.writeValueAsString(node);
+        return Json.MAPPER.writeValueAsString(node);
     }
 }

@@ -99,14 +99,12 @@ public record ElectionState(
     }
 
     private static String reason(ZnodeNaming naming) {
-        String older = "an older release of Matriarch's library";
         return switch (naming) {
-            case CANDIDATE -> "it uses " + older + ". Upgrade it, or stop its process to move the leadership";
-            case CURATOR_LATCH -> "it uses Curator's LeaderLatch or " + older;
-            case CURATOR_MUTEX -> "it holds a lock, or uses Curator's LeaderSelector or " + older;
-            case KAZOO -> "it holds a lock, or uses kazoo or " + older;
-            case MESOS ->
-                "it is a Mesos master, uses " + older + ", or could not record itself in the election's znode";
+            case CANDIDATE -> "its znode does not name a process. Stop the leader to move the leadership";
+            case CURATOR_LATCH -> "it uses Curator's LeaderLatch";
+            case CURATOR_MUTEX -> "it holds a lock, or uses Curator's LeaderSelector";
+            case KAZOO -> "it holds a lock, or uses kazoo";
+            case MESOS -> "it is a Mesos master, or could not record itself in the election's znode";
             case MEMBER -> "it is only the first member of a group";
             case READ, WRITE, MUTEX, CURATOR_READ, CURATOR_WRITE, CURATOR_LEASE, KAZOO_READ ->
                 "it holds a lock, which only the holder can release";

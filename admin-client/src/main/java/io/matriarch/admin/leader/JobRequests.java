@@ -4,12 +4,10 @@ import io.matriarch.admin.leader.ControlResult.Outcome;
 import io.matriarch.admin.leader.RequestZnode.Stage;
 import io.matriarch.candidate.JobRun;
 import io.matriarch.candidate.internal.znode.JobControl;
-import io.matriarch.candidate.internal.znode.ProcessIdentity;
 import io.matriarch.wire.ZnodePath;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.zookeeper.CreateMode;
@@ -19,7 +17,6 @@ import org.apache.zookeeper.ZooDefs.Ids;
 
 /** Runs, pauses and resumes a scheduled job. */
 final class JobRequests {
-    private static final int MAX_LISTED = 10;
 
     private final ControlSession session;
     private final ElectionState before;
@@ -92,29 +89,12 @@ final class JobRequests {
                     RequestRefusedException.requireOperableLeader(before).path(), -1));
         }
         ops.add(Op.create(pausedPath(), new byte[0], Ids.READ_ACL_UNSAFE, CreateMode.PERSISTENT));
-        warnOfOlderInstances();
+
         String running = session.history(job)
                 .inProgress()
                 .map(text -> " " + text + " It is not interrupted.")
                 .orElse("");
         return write(ops, true, (job.pausedSince() == null ? " is paused." : " was already paused.") + running);
-    }
-
-    private void warnOfOlderInstances() throws KeeperException, InterruptedException {
-        ElectionQueue queue = before.queue();
-        List<String> older = queue.names().stream()
-                .filter(name -> ProcessIdentity.inName(name).isEmpty())
-                .toList();
-        for (String name : older.subList(0, Math.min(older.size(), MAX_LISTED))) {
-            String label = session.retrying(() -> Optional.ofNullable(queue.readCandidate(session.client(), name)))
-                    .map(CandidateZnode::label)
-                    .orElse(name);
-            session.warn("A waiting instance, " + label
-                    + ", uses an older library. It ignores the pause if it becomes the leader.");
-        }
-        if (older.size() > MAX_LISTED) {
-            session.warn("In total, " + older.size() + " instances use an older library.");
-        }
     }
 
     /** Works with any leader, so that a pause can always be lifted. */

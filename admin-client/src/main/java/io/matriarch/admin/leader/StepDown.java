@@ -116,15 +116,9 @@ final class StepDown {
                     + queue.labelOf(next) + ", which has priority " + ZnodeNaming.priorityOf(next)
                     + ". Choose that candidate, or stop it first.");
         }
-        JobState job = before.job();
-        if (job == null && leader.priority() > priority) {
+        if (before.job() == null && leader.priority() > priority) {
             session.warn("If the successor is preemptible, " + leader.label()
                     + " leads again when it rejoins: its priority is higher.");
-        } else if (job != null
-                && job.pausedSince() != null
-                && ProcessIdentity.inName(chosen).isEmpty()) {
-            session.warn("The job is paused, but " + queue.labelOf(chosen)
-                    + " uses an older library and ignores the pause.");
         }
     }
 

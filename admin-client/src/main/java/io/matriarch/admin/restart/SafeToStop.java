@@ -1,8 +1,11 @@
 package io.matriarch.admin.restart;
 
+import io.matriarch.admin.discovery.CannotVerifyException;
 import io.matriarch.admin.discovery.EnsembleReport;
 import io.matriarch.admin.discovery.ServerReport;
+import io.matriarch.core.quorum.Configuration;
 import io.matriarch.server.metrics.OverloadCount;
+import io.matriarch.wire.ServerId;
 import io.matriarch.wire.election.PeerState;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,5 +93,34 @@ public record SafeToStop(boolean isSafe, String reason) {
             return server.epoch() >= leader.epoch() ? leader.zxid().counter() : Long.MAX_VALUE;
         }
         return Math.max(0, leader.zxid().value() - server.zxid().value());
+    }
+
+    /**
+     * Decides for the server with the id {@code sid}.
+     *
+     * @throws CannotVerifyException if that server has not responded
+     */
+    public static SafeToStop of(EnsembleReport ensemble, long sid) throws CannotVerifyException {
+        if (ensemble.isUnreachable()) {
+            throw new CannotVerifyException("no server responded: " + ensemble.describeFailures());
+        } else if (ensemble.isStandalone()) {
+            return new SafeToStop(false, "it is a standalone server, so its clients have no other server to use");
+        }
+        ServerReport server = ensemble.server(sid);
+        if (server == null) {
+            throw new CannotVerifyException(whyNotFound(ensemble, sid));
+        }
+        return of(ensemble, server);
+    }
+
+    private static String whyNotFound(EnsembleReport ensemble, long sid) {
+        Configuration members = ensemble.configuration();
+        String problem = "server " + sid + " is not among the queried servers: ";
+        if (members != null && members.member(new ServerId(sid)) == null) {
+            return problem + "it is not a member of the ensemble";
+        } else if (ensemble.lacksAddresses()) {
+            return problem + "add its client address to --servers, or use --config";
+        }
+        return "server " + sid + " does not respond, or does not report its id: see 'matriarch ensemble status'";
     }
 }

@@ -9,6 +9,7 @@ import io.matriarch.admin.restart.SafeToStop;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.quorum.Member;
 import io.matriarch.core.quorum.QuorumGroups;
+import io.matriarch.server.json.Json;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.election.PeerState;
 import io.matriarch.wire.text.Hex;
@@ -17,7 +18,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -139,7 +139,7 @@ public final class EnsembleOverview {
     }
 
     private static ObjectNode verdict(HealthSummary verdict) {
-        return new JsonMapper()
+        return Json.MAPPER
                 .createObjectNode()
                 .put("say", verdict.say())
                 .put("means", verdict.means())

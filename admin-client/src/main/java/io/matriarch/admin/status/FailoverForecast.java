@@ -1,9 +1,13 @@
 package io.matriarch.admin.status;
 
+import io.matriarch.admin.connection.FourLetterWord;
+import io.matriarch.admin.connection.Network;
 import io.matriarch.admin.discovery.EnsembleReport;
 import io.matriarch.admin.discovery.ServerReport;
 import io.matriarch.admin.journal.PastElections;
 import io.matriarch.server.client.PeerAnswer;
+import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -31,7 +35,7 @@ public record FailoverForecast(
             .thenComparing(ServerReport.BY_VOTE);
 
     /** Like {@link #of(EnsembleReport, ServerReport, Collection)}, but returns null if too few servers were queried. */
-    public static @Nullable FailoverForecast ifKnown(EnsembleReport ensemble, Collection<String> journals) {
+    static @Nullable FailoverForecast ifKnown(EnsembleReport ensemble, Collection<String> journals) {
         return ensemble.leader() == null ? null : afterPast(ensemble, PastElections.tookMicros(journals));
     }
 
@@ -129,5 +133,25 @@ public record FailoverForecast(
         return micros < 100_000
                 ? String.format(Locale.ROOT, "%.1f ms", micros / 1000.0)
                 : String.format(Locale.ROOT, "%.2f s", micros / 1_000_000.0);
+    }
+
+    /** Like {@link #ifKnown}, with the journals that the servers send. */
+    public static @Nullable FailoverForecast query(Network network, EnsembleReport ensemble) {
+        return ensemble.leader() == null ? null : ifKnown(ensemble, journals(network, ensemble));
+    }
+
+    private static List<String> journals(Network network, EnsembleReport ensemble) {
+        List<String> journals = new ArrayList<>();
+        for (ServerReport server : ensemble.servers()) {
+            if (server.standing() == null) {
+                continue;
+            }
+            try {
+                journals.add(FourLetterWord.send(network, server.address(), "jrnl"));
+            } catch (IOException e) {
+                // The forecast can be made without this server's journal.
+            }
+        }
+        return journals;
     }
 }

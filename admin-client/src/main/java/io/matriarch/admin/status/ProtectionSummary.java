@@ -23,13 +23,13 @@ public final class ProtectionSummary {
     /** The advice for {@link #retired} members. */
     static final String RETIRED =
             "the session secret is no longer used, so anyone can derive a session's password from its ID."
-                    + " Once no member runs ZooKeeper or an older release, put a new secret and the word zookeeper in "
+                    + " Once no member runs ZooKeeper, put a new secret and the word zookeeper in "
                     + SECRET_FILE
                     + ", and do a rolling restart. Then remove that word, and do another (docs/reference/isolation.md)";
 
     private final Map<String, Protection> reported = new LinkedHashMap<>();
     private final List<String> zooKeepers = new ArrayList<>();
-    private final List<String> older = new ArrayList<>();
+
     private final List<String> unknown = new ArrayList<>();
 
     public ProtectionSummary(EnsembleReport ensemble) {
@@ -46,8 +46,7 @@ public final class ProtectionSummary {
         Protection protection = server.protection();
         if (protection != null) {
             reported.put(server.name(), protection);
-        } else if (server.standing() != null) {
-            older.add(server.name());
+
         } else if (server.isServing() && !server.version().contains("matriarch")) {
             zooKeepers.add(server.name());
         } else {
@@ -71,7 +70,6 @@ public final class ProtectionSummary {
 
     private boolean isDerivable() {
         return !zooKeepers.isEmpty()
-                || !older.isEmpty()
                 || !membersWhere(each -> each.secrets().contains(ZOOKEEPER)).isEmpty();
     }
 
@@ -116,8 +114,7 @@ public final class ProtectionSummary {
         if (!isConfigured()) {
             return problems;
         }
-        add(problems, "ZooKeeper on ", zooKeepers, " enforces nothing; migrate to Matriarch 0.3.0 or later");
-        add(problems, "the release on ", older, " enforces nothing; upgrade to Matriarch 0.3.0 or later");
+        add(problems, "ZooKeeper on ", zooKeepers, " enforces nothing; migrate to Matriarch");
         if (isolates()) {
             add(
                     problems,

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  * The product, release and build in a server's version string.
  *
  * @param product Matriarch or ZooKeeper, or null if the server did not report a version
- * @param release the release of that product, such as 0.2.0
- * @param build the Matriarch build; null for ZooKeeper, and for 0.1.0 snapshots, which all report the same date and no commit
+ * @param release the release of that product, such as 0.3.0
+ * @param build the Matriarch build; null for ZooKeeper, and if the version string has another format
  */
 public record ServerRelease(
         @Nullable String product, String release, @Nullable BuildInfo build) {

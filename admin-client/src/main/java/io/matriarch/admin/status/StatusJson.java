@@ -5,12 +5,12 @@ import io.matriarch.admin.discovery.ServerReport;
 import io.matriarch.admin.restart.SafeToStop;
 import io.matriarch.server.client.PeerAnswer;
 import io.matriarch.server.internal.BuildInfo;
+import io.matriarch.server.json.Json;
 import io.matriarch.server.metrics.OverloadCount;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -20,7 +20,6 @@ import tools.jackson.databind.node.ObjectNode;
  * <p>The fields for the tree, the build and overload are described in docs/reference/metrics.md.
  */
 public final class StatusJson {
-    private final JsonMapper mapper = JsonMapper.builderWithJackson2Defaults().build();
     private final boolean isRedacted;
 
     public StatusJson() {
@@ -37,11 +36,11 @@ public final class StatusJson {
     }
 
     public String of(EnsembleReport ensemble, @Nullable FailoverForecast forecast, List<String> concerns) {
-        return mapper.writeValueAsString(node(ensemble, forecast, concerns));
+        return Json.MAPPER.writeValueAsString(node(ensemble, forecast, concerns));
     }
 
     ObjectNode node(EnsembleReport ensemble, @Nullable FailoverForecast forecast, List<String> concerns) {
-        ObjectNode root = mapper.createObjectNode();
+        ObjectNode root = Json.MAPPER.createObjectNode();
         ServerReport leader = ensemble.leader();
         // A follower may report the id of a leader that was not reached.
         ServerReport follower = leader == null ? ensemble.followerReportingLeader() : null;

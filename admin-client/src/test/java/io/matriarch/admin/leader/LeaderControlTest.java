@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** An operator's requests to real candidates, and to bare znodes that stand for frozen or older ones. */
+/** An operator's requests to real candidates, and to bare znodes that stand for frozen or foreign ones. */
 @Timeout(90)
 @VerifyTier
 class LeaderControlTest {
@@ -187,7 +187,7 @@ class LeaderControlTest {
 
     @ParameterizedTest
     @CsvSource({
-        "_c_a-candidate-, older release",
+        "_c_a-candidate-, does not name a process",
         "_c_a-latch-, Curator",
         "_c_a-write-, lock",
         "json.info_, Mesos",
@@ -224,8 +224,7 @@ class LeaderControlTest {
     @Test
     void run_worksWhilePaused_andIsWithdrawnDuringAnotherRun() throws Exception {
         startJob();
-        bare("instances/_c_old-candidate-");
-        check(control(1).pause(), Outcome.DONE, "is paused", "_c_old", "older library");
+        check(control(1).pause(), Outcome.DONE, "is paused");
         check(control(1).pause(), Outcome.DONE, "already paused");
         assertThat(state().job().pausedSince().toEpochMilli())
                 .isEqualTo(client.exists(path + "/paused", false).getCtime());
@@ -276,12 +275,12 @@ class LeaderControlTest {
     }
 
     @Test
-    void jobWithAnOlderLeader_canOnlyBeResumed() throws Exception {
+    void jobWithAForeignLeader_canOnlyBeResumed() throws Exception {
         create("/since", "/instances", "/paused");
-        bare("instances/_c_old-candidate-");
+        bare("instances/_c_other-candidate-");
         check(control(1).resume(), Outcome.DONE, "continues");
-        check(control(1).pause(), Outcome.REFUSED, "older release");
-        check(control(1).run(), Outcome.REFUSED, "older release");
+        check(control(1).pause(), Outcome.REFUSED, "does not name a process");
+        check(control(1).run(), Outcome.REFUSED, "does not name a process");
         assertThat(state().job().pausedSince()).isNull();
     }
 

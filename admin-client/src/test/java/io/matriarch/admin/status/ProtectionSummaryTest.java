@@ -70,7 +70,7 @@ class ProtectionSummaryTest {
     @Test
     void eachGapNamesItsMemberAndItsRemedy() {
         assertIncomplete(apache(1, PeerState.FOLLOWING, "3.9.5", ZXID), "ZooKeeper on server 1", "migrate");
-        assertIncomplete(FIRST, "release on server 1", "upgrade");
+
         assertIncomplete(protecting(FIRST, false, "new"), "off on server 1", "matriarch.isolation=true");
         assertIncomplete(protecting(FIRST, true, "zookeeper"), "no session secret on server 1", "secretFile");
         assertIncomplete(protecting(FIRST, true, "new", "zookeeper"), "accepted on server 1", "remove 'zookeeper'");
@@ -80,7 +80,8 @@ class ProtectionSummaryTest {
 
     @Test
     void aMemberThatReportsNoSettingsIsUnknown() {
-        for (ServerReport first : List.of(down(1), apache(1, PeerState.FOLLOWING, Reports.MATRIARCH_VERSION, ZXID))) {
+        for (ServerReport first :
+                List.of(down(1), FIRST, apache(1, PeerState.FOLLOWING, Reports.MATRIARCH_VERSION, ZXID))) {
             EnsembleReport report = withTwoProtected(first);
 
             assertThat(new ProtectionSummary(report).text()).contains("server 1", "unknown");

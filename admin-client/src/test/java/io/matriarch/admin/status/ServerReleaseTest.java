@@ -25,7 +25,6 @@ class ServerReleaseTest {
             3.9.5-matriarch-1.0.0-rc.1-HASH, built on 2027-01-05 14:30 UTC | 1.0.0-rc.1 | matriarch 1.0.0-rc.1 (commit 1a2b3c4d, 2027-01-05 14:30 UTC)
             3.9.5-matriarch-1.0.0-HASH, built on 2027-13-45 14:30 UTC | 1.0.0 | matriarch 1.0.0 (commit 1a2b3c4d, an unknown date)
             3.9.5-matriarch-1.0.0-unknown, built on 1970-01-01 00:00 UTC | 1.0.0 | matriarch 1.0.0 (commit unknown)
-            3.9.5-matriarch-0.1.0-SNAPSHOT, built on 2026-01-01 00:00 UTC | 0.1.0-SNAPSHOT | matriarch 0.1.0-SNAPSHOT
             3.9.4-HASH, built on 2025-08-19 19:53 UTC | 3.9.4 | 3.9.4
             3.9.4, built on 2025-08-19 19:53 UTC | 3.9.4 | 3.9.4
             ? | ? | unknown

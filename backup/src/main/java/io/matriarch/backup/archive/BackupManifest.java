@@ -1,5 +1,6 @@
 package io.matriarch.backup.archive;
 
+import io.matriarch.server.json.Json;
 import io.matriarch.storage.BackupGuard;
 import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.Zxid;
@@ -14,7 +15,6 @@ import java.util.regex.Pattern;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -123,9 +123,8 @@ public record BackupManifest(
         Path file = directory.resolve(FILE_NAME);
         try {
             require(Files.size(file) <= MAX_BYTES, "it is larger than " + MAX_BYTES + " bytes");
-            JsonNode root = JsonMapper.builderWithJackson2Defaults()
-                    .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-                    .build()
+            JsonNode root = Json.MAPPER
+                    .reader(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
                     .readTree(Files.readAllBytes(file));
             long format = number(root, "format");
             if (format > FORMAT) {
@@ -194,7 +193,7 @@ public record BackupManifest(
 
     /** Returns the content of the file. */
     public String toJson() {
-        ObjectNode root = new JsonMapper().createObjectNode();
+        ObjectNode root = Json.MAPPER.createObjectNode();
         root.put("format", FORMAT).put("ensembleId", ensemble.toString()).put("currentMillis", currentMillis);
         if (retainMillis != NO_RETENTION) {
             root.put("retainMillis", retainMillis);

@@ -120,18 +120,8 @@ public final class ClientOption {
      * @throws IllegalArgumentException if an option is invalid; the message names the option
      */
     public ClientAccess access() {
-        return access(false);
-    }
-
-    /** Like {@link #access()}. If {@code isSecretTaken} is set, {@code --auth} also accepts a literal secret, as in earlier releases. */
-    public ClientAccess access(boolean isSecretTaken) {
         List<Credentials> credentials = new ArrayList<>();
         for (String source : sources) {
-            int colon = source.indexOf(':');
-            if (isSecretTaken && isLiteral(source)) {
-                credentials.add(Credentials.of(source.substring(0, colon), source.substring(colon + 1)));
-                continue;
-            }
             try {
                 credentials.add(Credentials.parse(source, System.getenv()));
             } catch (IllegalArgumentException e) {

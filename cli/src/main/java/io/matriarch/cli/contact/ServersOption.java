@@ -135,16 +135,11 @@ public class ServersOption {
                     + TimeSpan.format(timeoutMillis));
         }
         try {
-            ClientAccess access = access(connection.client());
+            ClientAccess access = connection.client().access();
             isSecure = access.isSecure();
             return new Network(bindAddress, (int) timeoutMillis, access);
         } catch (IllegalArgumentException e) {
             throw wrong(String.valueOf(e.getMessage()));
         }
-    }
-
-    /** Returns the client settings and credentials. Throws IllegalArgumentException if they are invalid. */
-    protected ClientAccess access(ClientOption options) {
-        return options.access();
     }
 }

@@ -1,23 +1,19 @@
 package io.matriarch.cli.ensemble;
 
 import io.matriarch.admin.connection.Network;
-import io.matriarch.admin.connection.TimeLimit;
-import io.matriarch.admin.context.CallerEnvironment;
 import io.matriarch.admin.discovery.CannotVerifyException;
 import io.matriarch.admin.discovery.EnsembleDiscovery;
 import io.matriarch.admin.discovery.EnsembleReport;
-import io.matriarch.admin.discovery.LeaderTransfer;
 import io.matriarch.admin.discovery.ServerReport;
+import io.matriarch.admin.restart.NetworkOperations;
 import io.matriarch.admin.restart.RestartPlan;
 import io.matriarch.admin.restart.RollingRestart;
 import io.matriarch.cli.option.TimeSpan;
 import io.matriarch.cli.terminal.Wrapping;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -49,8 +45,6 @@ import picocli.CommandLine.Spec;
             "      --restart-command 'systemctl --host {host} restart zookeeper'",
         })
 public final class RollingRestartCommand implements Callable<Integer> {
-    private static final int LOOK_AGAIN_MILLIS = 500;
-
     @Spec
     private CommandSpec spec;
 
@@ -93,10 +87,11 @@ public final class RollingRestartCommand implements Callable<Integer> {
             if (template == null) {
                 return ExitCode.OK;
             }
-            RollingRestart restart = new RollingRestart(new NetworkOperations(network, discovery, template), step -> {
-                out.println(Wrapping.atTerminal(step));
-                out.flush();
-            });
+            RollingRestart restart =
+                    new RollingRestart(new NetworkOperations(network, discovery, template, waitMillis), step -> {
+                        out.println(Wrapping.atTerminal(step));
+                        out.flush();
+                    });
             return restart.run(plan) ? ExitCode.OK : ExitCode.SOFTWARE;
         } catch (CannotVerifyException e) {
             spec.commandLine()
@@ -121,61 +116,5 @@ public final class RollingRestartCommand implements Callable<Integer> {
             out.println(number++ + ". server " + sid + (server == null ? "" : " at " + server.address()) + hint);
         }
         out.flush();
-    }
-
-    /** Substitutes the id, host and port of {@code server} into {@code template}. */
-    static String commandFor(String template, ServerReport server) {
-        return template.replace("{id}", String.valueOf(server.sid()))
-                .replace("{host}", server.address().ownHost())
-                .replace("{port}", Integer.toString(server.address().port()));
-    }
-
-    private final class NetworkOperations implements RollingRestart.Operations {
-        private final Network network;
-        private final EnsembleDiscovery discovery;
-        private final String template;
-
-        NetworkOperations(Network network, EnsembleDiscovery discovery, String template) {
-            this.network = network;
-            this.discovery = discovery;
-            this.template = template;
-        }
-
-        /** Synchronized, because a query that has missed its deadline may still be running. */
-        @Override
-        public synchronized EnsembleReport query() {
-            return discovery.report();
-        }
-
-        @Override
-        public int restart(ServerReport server) throws IOException, InterruptedException {
-            return CallerEnvironment.restore(new ProcessBuilder("sh", "-c", commandFor(template, server)))
-                    .inheritIO()
-                    .start()
-                    .waitFor();
-        }
-
-        @Override
-        public String handOver(ServerReport leader, ServerReport next) {
-            try {
-                return LeaderTransfer.request(network, leader.address(), Objects.requireNonNull(next.sid()));
-            } catch (IOException e) {
-                return "the request failed; the leader will transfer leadership when it shuts down";
-            }
-        }
-
-        @Override
-        public @Nullable EnsembleReport poll(Predicate<EnsembleReport> isDone) throws InterruptedException {
-            TimeLimit limit = TimeLimit.after(waitMillis);
-            EnsembleReport report = null;
-            try {
-                do {
-                    report = limit.call(this::query);
-                } while (!isDone.test(report) && limit.pause(LOOK_AGAIN_MILLIS));
-            } catch (IOException timedOut) {
-                // The previous report shows what was still missing.
-            }
-            return report;
-        }
     }
 }

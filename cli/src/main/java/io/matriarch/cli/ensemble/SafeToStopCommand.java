@@ -2,11 +2,8 @@ package io.matriarch.cli.ensemble;
 
 import io.matriarch.admin.discovery.CannotVerifyException;
 import io.matriarch.admin.discovery.EnsembleReport;
-import io.matriarch.admin.discovery.ServerReport;
 import io.matriarch.admin.restart.SafeToStop;
 import io.matriarch.cli.terminal.Wrapping;
-import io.matriarch.core.quorum.Configuration;
-import io.matriarch.wire.ServerId;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -47,23 +44,12 @@ public final class SafeToStopCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        EnsembleReport ensemble;
         try {
-            ensemble = EnsembleReport.of(whom.network(), whom.addresses());
+            SafeToStop verdict = SafeToStop.of(EnsembleReport.of(whom.network(), whom.addresses()), sid);
+            return report(verdict.isSafe(), verdict.reason());
         } catch (CannotVerifyException e) {
-            return unknown(String.valueOf(e.getMessage()));
+            return unknown(whom.suggestions().complete(String.valueOf(e.getMessage())));
         }
-        if (ensemble.isUnreachable()) {
-            return unknown("no server responded: " + ensemble.describeFailures());
-        } else if (ensemble.isStandalone()) {
-            return report(false, "it is a standalone server, so its clients have no other server to use");
-        }
-        ServerReport server = ensemble.server(sid);
-        if (server == null) {
-            return unknown(whom.suggestions().complete(whyNotFound(ensemble)));
-        }
-        SafeToStop verdict = SafeToStop.of(ensemble, server);
-        return report(verdict.isSafe(), verdict.reason());
     }
 
     private int report(boolean isSafe, String reason) {
@@ -80,17 +66,6 @@ public final class SafeToStopCommand implements Callable<Integer> {
                 .put("sid", sid)
                 .put("reason", reason)
                 .toString();
-    }
-
-    private String whyNotFound(EnsembleReport ensemble) {
-        Configuration members = ensemble.configuration();
-        String problem = "server " + sid + " is not among the queried servers: ";
-        if (members != null && members.member(new ServerId(sid)) == null) {
-            return problem + "it is not a member of the ensemble";
-        } else if (ensemble.lacksAddresses()) {
-            return problem + "add its client address to --servers, or use --config";
-        }
-        return "server " + sid + " does not respond, or does not report its id: see 'matriarch ensemble status'";
     }
 
     private int unknown(String why) {

@@ -1,16 +1,12 @@
 package io.matriarch.cli.ensemble;
 
-import io.matriarch.admin.connection.FourLetterWord;
 import io.matriarch.admin.connection.Network;
 import io.matriarch.admin.discovery.CannotVerifyException;
 import io.matriarch.admin.discovery.EnsembleReport;
-import io.matriarch.admin.discovery.ServerReport;
 import io.matriarch.admin.status.EnsembleWarnings;
 import io.matriarch.admin.status.FailoverForecast;
 import io.matriarch.admin.status.StatusJson;
-import java.io.IOException;
 import java.io.PrintWriter;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -68,8 +64,7 @@ public final class StatusCommand implements Callable<Integer> {
             spec.commandLine().getErr().println(e.getMessage());
             return ExitCode.USAGE;
         }
-        FailoverForecast forecast =
-                ensemble.leader() == null ? null : FailoverForecast.ifKnown(ensemble, journals(network, ensemble));
+        FailoverForecast forecast = FailoverForecast.query(network, ensemble);
         List<String> concerns = EnsembleWarnings.of(ensemble, forecast).stream()
                 .map(whom.suggestions()::complete)
                 .toList();
@@ -88,20 +83,5 @@ public final class StatusCommand implements Callable<Integer> {
         } else {
             new StatusText(out).print(ensemble, forecast, concerns);
         }
-    }
-
-    private static List<String> journals(Network network, EnsembleReport ensemble) {
-        List<String> journals = new ArrayList<>();
-        for (ServerReport server : ensemble.servers()) {
-            if (server.standing() == null) {
-                continue;
-            }
-            try {
-                journals.add(FourLetterWord.send(network, server.address(), "jrnl"));
-            } catch (IOException e) {
-                // The forecast can be made without this server's journal.
-            }
-        }
-        return journals;
     }
 }

@@ -3,15 +3,12 @@ package io.matriarch.cli.ensemble;
 import io.matriarch.admin.connection.Network;
 import io.matriarch.admin.discovery.CannotVerifyException;
 import io.matriarch.admin.discovery.EnsembleDiscovery;
-import io.matriarch.admin.discovery.EnsembleReport;
-import io.matriarch.admin.discovery.ServerReport;
 import io.matriarch.admin.load.EnsembleLoad;
 import io.matriarch.admin.load.LoadQuery;
 import io.matriarch.cli.option.TimeSpan;
 import io.matriarch.cli.terminal.ColorOption;
 import io.matriarch.server.internal.load.Usage.Measure;
 import java.io.PrintWriter;
-import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
@@ -96,7 +93,7 @@ public final class TopCommand implements Callable<Integer> {
         LoadQuery query = new LoadQuery(network);
         PrintWriter out = spec.commandLine().getOut();
         while (true) {
-            EnsembleLoad load = measure(query, discovery.report(), seconds);
+            EnsembleLoad load = query.measure(discovery.report(), seconds);
             print(out, load, measure);
             // checkError flushes, and reports a closed pipe.
             if (out.checkError() || !isFollowing || load.servers().isEmpty()) {
@@ -105,26 +102,6 @@ public final class TopCommand implements Callable<Integer> {
                         : load.failures().isEmpty() ? ExitCode.OK : ExitCode.SOFTWARE;
             }
         }
-    }
-
-    private static EnsembleLoad measure(LoadQuery query, EnsembleReport report, int seconds)
-            throws InterruptedException {
-        List<ServerReport> servers = report.servers();
-        EnsembleLoad load = query.measure(
-                servers.stream()
-                        .filter(server -> server.failure() == null)
-                        .map(ServerReport::address)
-                        .toList(),
-                seconds);
-        for (ServerReport server : servers) {
-            String failure = server.failure();
-            if (failure != null) {
-                load.fail(server.address().toString(), failure);
-            }
-        }
-        report.unasked()
-                .forEach(sid -> load.fail("server " + sid, "no client address of it responded; add one to --servers"));
-        return load;
     }
 
     private void print(PrintWriter out, EnsembleLoad load, Measure measure) {

@@ -1,7 +1,6 @@
 package io.matriarch.cli.ensemble;
 
 import io.matriarch.admin.connection.Address;
-import io.matriarch.admin.connection.FourLetterWord;
 import io.matriarch.admin.connection.Network;
 import io.matriarch.admin.discovery.CannotVerifyException;
 import io.matriarch.admin.discovery.EnsembleDiscovery;
@@ -10,7 +9,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
@@ -39,10 +37,6 @@ import picocli.CommandLine.Spec;
         footerHeading = "%nExample:%n",
         footer = "  matriarch ensemble transfer-leader --to 2 --servers localhost:2181")
 public final class TransferLeaderCommand implements Callable<Integer> {
-    private static final String DONE = "done: ";
-    private static final String REFUSED = "refused: ";
-    private static final int SERVICE_SECONDS = 10;
-
     @Spec
     private CommandSpec spec;
 
@@ -86,34 +80,8 @@ public final class TransferLeaderCommand implements Callable<Integer> {
     }
 
     private int transfer(Network network, Address server) throws IOException {
-        long beganNanos = System.nanoTime();
-        String answer = LeaderTransfer.request(network, server, target);
-        if (answer.equals(REFUSED + "server " + target + " is already the leader")) {
-            spec.commandLine().getOut().println(answer.substring(REFUSED.length()));
-            return ExitCode.OK;
-        }
-        if (answer.startsWith(REFUSED)) {
-            spec.commandLine().getErr().println(answer.substring(REFUSED.length()));
-            return ExitCode.SOFTWARE;
-        }
-        if (!answer.startsWith(DONE)) {
-            throw new IOException("unexpected response: " + answer);
-        }
-        awaitService(network, server, beganNanos);
-        long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos);
-        spec.commandLine()
-                .getOut()
-                .println(answer.substring(DONE.length()) + "; " + server + " is serving after " + millis + " ms");
-        return ExitCode.OK;
-    }
-
-    /** Waits until the queried server is serving again, as the new leader or as its follower. */
-    private static void awaitService(Network network, Address asked, long beganNanos) throws IOException {
-        while (!FourLetterWord.send(network, asked, "srvr").contains("\nMode: ")) {
-            if (System.nanoTime() - beganNanos > TimeUnit.SECONDS.toNanos(SERVICE_SECONDS)) {
-                throw new IOException("the server did not resume serving within " + SERVICE_SECONDS
-                        + " s of the leadership transfer");
-            }
-        }
+        LeaderTransfer.Result result = LeaderTransfer.complete(network, server, target);
+        (result.isDone() ? spec.commandLine().getOut() : spec.commandLine().getErr()).println(result.message());
+        return result.isDone() ? ExitCode.OK : ExitCode.SOFTWARE;
     }
 }

@@ -1,6 +1,5 @@
 package io.matriarch.cli.ensemble;
 
-import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.admin.connection.Network;
 import io.matriarch.admin.discovery.CannotVerifyException;
 import io.matriarch.admin.report.LimitHints;
@@ -8,8 +7,8 @@ import io.matriarch.admin.report.Progress;
 import io.matriarch.admin.verify.FollowSummary;
 import io.matriarch.admin.verify.FollowedEnsemble;
 import io.matriarch.admin.verify.MemoryObserver;
+import io.matriarch.admin.verify.Verdict;
 import io.matriarch.admin.verify.Verification;
-import io.matriarch.cli.contact.ClientOption;
 import io.matriarch.cli.contact.ServersOption;
 import io.matriarch.cli.option.TimeSpan;
 import io.matriarch.cli.terminal.AnsiStyle;
@@ -60,13 +59,7 @@ public final class VerifyCommand implements Callable<Integer> {
 
     /** Without --config, the membership is read from the first server that responds. */
     @Mixin
-    private ServersOption servers = new ServersOption(DEFAULT_TIMEOUT_SECONDS) {
-        /** Accepts literal secrets, for compatibility with releases that had no secret sources. */
-        @Override
-        protected ClientAccess access(ClientOption options) {
-            return options.access(true);
-        }
-    };
+    private ServersOption servers = new ServersOption(DEFAULT_TIMEOUT_SECONDS);
 
     @Option(
             names = "--config",
@@ -179,20 +172,19 @@ public final class VerifyCommand implements Callable<Integer> {
         }
         Verification.Comparison comparison = verification.compareServers();
         FollowSummary summary = Objects.requireNonNull(observer.summary());
-        int compared = comparison.servers();
-        if (summary.areZnodesDifferent()) {
-            report.unverifiedOrDifferent(summary);
-            return ExitCode.SOFTWARE;
-        } else if (compared == 0 && !comparison.isIncomplete() && !isFull && summary.isLeaderConsistent()) {
-            report.result("leader consistent", null, summary);
-        } else if (compared == 0 || comparison.isIncomplete() || summary.hasDoubt()) {
-            report.unverifiedOrDifferent(summary);
-            return ExitCode.USAGE;
-        } else if (compared < ensemble.memberCount()) {
-            report.result("equal on only %d of %d servers".formatted(compared, ensemble.memberCount()), true, summary);
-        } else {
-            report.result("equal", true, summary);
+        Verdict verdict = Verdict.of(summary, comparison, ensemble.memberCount(), isFull);
+        switch (verdict) {
+            case DIFFERENT, UNVERIFIED -> report.unverifiedOrDifferent(summary);
+            case LEADER_CONSISTENT -> report.result("leader consistent", null, summary);
+            case EQUAL_ON_SOME ->
+                report.result(
+                        "equal on only %d of %d servers".formatted(comparison.servers(), ensemble.memberCount()),
+                        true,
+                        summary);
+            case EQUAL -> report.result("equal", true, summary);
         }
-        return ExitCode.OK;
+        return verdict == Verdict.DIFFERENT
+                ? ExitCode.SOFTWARE
+                : verdict == Verdict.UNVERIFIED ? ExitCode.USAGE : ExitCode.OK;
     }
 }

@@ -9,6 +9,7 @@ import io.matriarch.admin.verify.ServerComparison;
 import io.matriarch.admin.verify.VerifyListener;
 import io.matriarch.cli.terminal.AnsiStyle;
 import io.matriarch.cli.terminal.Wrapping;
+import io.matriarch.server.json.Json;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.text.Escapes;
 import io.matriarch.wire.text.Hex;
@@ -21,7 +22,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Prints the results of {@code verify} as text, or as one JSON object per line with a {@code kind} field. Zxids and digests are hexadecimal
@@ -31,7 +31,6 @@ final class VerifyReport implements VerifyListener {
     /** The maximum number of differences printed per server. The rest are only counted. */
     static final int MAX_SHOWN = 10;
 
-    private final JsonMapper mapper = JsonMapper.builderWithJackson2Defaults().build();
     private final PrintWriter out;
     private final Progress progress;
     private final boolean isJson;
@@ -299,7 +298,7 @@ final class VerifyReport implements VerifyListener {
 
     private void printNow(String text, Map<String, @Nullable Object> fields) {
         progress.clear();
-        out.println(isJson ? mapper.writeValueAsString(fields) : Wrapping.atTerminal(text));
+        out.println(isJson ? Json.MAPPER.writeValueAsString(fields) : Wrapping.atTerminal(text));
         out.flush();
     }
 

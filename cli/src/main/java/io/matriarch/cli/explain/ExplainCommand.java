@@ -10,6 +10,7 @@ import io.matriarch.admin.journal.JournalCollector;
 import io.matriarch.admin.journal.Timeline;
 import io.matriarch.admin.journal.WhyLeads;
 import io.matriarch.admin.report.WordWrap;
+import io.matriarch.backup.history.SessionExplanation;
 import io.matriarch.backup.history.SessionLookup;
 import io.matriarch.cli.contact.ServersOption;
 import io.matriarch.cli.option.SessionIdParser;
@@ -169,10 +170,10 @@ public final class ExplainCommand implements Callable<Integer> {
                     "no transaction log could be searched. On a server's host, use --data-dir with its dataDir or zoo.cfg.");
             return ExitCode.USAGE;
         }
-        SessionText text = new SessionText(result);
-        (isJson ? List.of(SessionJson.of(result)) : text.lines(Columns.ofTerminal()))
+
+        (isJson ? List.of(SessionJson.of(result)) : new SessionText(result).lines(Columns.ofTerminal()))
                 .forEach(spec.commandLine().getOut()::println);
-        return text.isFound() ? ExitCode.OK : ExitCode.SOFTWARE;
+        return new SessionExplanation(result).isFound() ? ExitCode.OK : ExitCode.SOFTWARE;
     }
 
     private int explainElections() {

@@ -1,5 +1,6 @@
 package io.matriarch.cli.explain;
 
+import io.matriarch.backup.history.SessionExplanation;
 import io.matriarch.backup.history.SessionLookup;
 import io.matriarch.server.history.SessionClient;
 import io.matriarch.server.history.SessionHistory;
@@ -20,14 +21,14 @@ final class SessionJson {
     private SessionJson() {}
 
     static String of(SessionLookup.Result result) {
-        SessionText text = new SessionText(result);
+        SessionExplanation explanation = new SessionExplanation(result);
         SessionHistory history = result.history();
         ObjectNode root = JsonNodeFactory.instance
                 .objectNode()
                 .put("kind", "session")
                 .put("session", Hex.of(result.session()))
-                .put("state", text.state().name().toLowerCase(Locale.ROOT))
-                .put("title", text.answer())
+                .put("state", explanation.state().name().toLowerCase(Locale.ROOT))
+                .put("title", explanation.answer())
                 .put("timeoutMillis", history.timeoutMillis() == 0 ? null : Integer.valueOf(history.timeoutMillis()))
                 .put("connection", result.connection());
         putMark(root, "opened", history.opened());
@@ -47,7 +48,7 @@ final class SessionJson {
                         .put("server", event.server())
                         .put("client", event.client().isEmpty() ? null : event.client())
                         .put("connection", event.connection().isEmpty() ? null : event.connection()));
-        text.processes().forEach(root.putArray("processes")::add);
+        explanation.processes().forEach(root.putArray("processes")::add);
         List<Ephemeral> ephemerals = history.ephemerals();
         if (ephemerals == null) {
             root.putNull("ephemerals").putNull("leaderships");
@@ -57,17 +58,18 @@ final class SessionJson {
                     .put("path", each.path())
                     .put("position", each.position() == 0 ? null : Integer.valueOf(each.position())));
             ArrayNode leaderships = root.putArray("leaderships");
-            text.leaderships()
+            explanation
+                    .leaderships()
                     .forEach(each -> leaderships
                             .addObject()
                             .put("path", ZnodePath.parentOrRoot(each.path()))
-                            .put("role", SessionText.role(each))
+                            .put("role", SessionExplanation.role(each))
                             .put("nextSession", each.nextSession() == 0 ? null : Hex.of(each.nextSession())));
         }
         root.put("omittedEphemerals", history.omitted())
                 .put("searchedFromZxid", history.searchedFrom().toString())
                 .put("searchedToZxid", history.searchedTo().toString());
-        text.unknown().forEach(root.putArray("unknown")::add);
+        explanation.unknown().forEach(root.putArray("unknown")::add);
         return root.toString();
     }
 

@@ -6,6 +6,7 @@ import io.matriarch.backup.history.Incident;
 import io.matriarch.server.history.SessionClient;
 import io.matriarch.server.history.ZnodeChange;
 import io.matriarch.server.history.ZnodeChange.Operation;
+import io.matriarch.server.json.Json;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.text.Hex;
 import io.matriarch.wire.txn.TxnHeader;
@@ -14,14 +15,12 @@ import java.time.Instant;
 import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.json.JsonWriteFeature;
-import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Prints one JSON object per line, in ASCII. The field {@code type} is range, gap, change, deletion or overwrite. */
 final class HistoryJson implements HistoryPrinter {
-    private final JsonMapper mapper = JsonMapper.builderWithJackson2Defaults()
-            .enable(JsonWriteFeature.ESCAPE_NON_ASCII)
-            .build();
+    private final ObjectWriter writer = Json.MAPPER.writer().with(JsonWriteFeature.ESCAPE_NON_ASCII);
     private final PrintWriter out;
     private final boolean showsContent;
 
@@ -106,7 +105,7 @@ final class HistoryJson implements HistoryPrinter {
     }
 
     private ObjectNode object(String type) {
-        return mapper.createObjectNode().put("type", type);
+        return Json.MAPPER.createObjectNode().put("type", type);
     }
 
     private static String time(long millis) {
@@ -114,6 +113,6 @@ final class HistoryJson implements HistoryPrinter {
     }
 
     private void print(ObjectNode node) {
-        out.print(mapper.writeValueAsString(node) + "\n");
+        out.print(writer.writeValueAsString(node) + "\n");
     }
 }

@@ -7,6 +7,7 @@ import io.matriarch.admin.leader.ElectionState;
 import io.matriarch.admin.leader.JobState;
 import io.matriarch.admin.leader.RunHistory;
 import io.matriarch.console.request.ReadLimit;
+import io.matriarch.server.json.Json;
 import io.matriarch.wire.text.Hex;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,7 +23,6 @@ import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -34,7 +34,6 @@ public final class Candidates {
     private static final int MAX_LEADERSHIPS = 200;
     private static final long SEARCH_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    private final JsonMapper mapper = JsonMapper.builderWithJackson2Defaults().build();
     /** Search results by session id, because ACLs give each caller a different view. */
     private final Map<Long, Found> found = new HashMap<>();
 
@@ -51,7 +50,7 @@ public final class Candidates {
     /** Returns all elections that {@code client} can read. */
     public ObjectNode list(ZooKeeper client) throws KeeperException, InterruptedException {
         ElectionSearch search = search(client);
-        ObjectNode root = mapper.createObjectNode().put("complete", search.isComplete());
+        ObjectNode root = Json.MAPPER.createObjectNode().put("complete", search.isComplete());
         ArrayNode elections = root.putArray("elections");
         ArrayNode leaderless = root.putArray("jobsWithoutInstances");
         int unreadable = search.unreadable().size();
@@ -81,7 +80,7 @@ public final class Candidates {
         ElectionQueue.Selection fitting = (parent, names) ->
                 ReadLimit.childrenThatFit(client, parent, names.subList(0, Math.min(names.size(), MAX_SHOWN)));
         ElectionState state = ElectionState.read(client, path, fitting, null);
-        ObjectNode node = mapper.createObjectNode();
+        ObjectNode node = Json.MAPPER.createObjectNode();
         one(node, state);
         ArrayNode line = node.putArray("line");
         state.queue().candidates().forEach(candidate -> CandidateJson.into(line.addObject(), candidate));

@@ -8,6 +8,7 @@ import io.matriarch.console.access.VisiblePaths;
 import io.matriarch.console.request.ApiException;
 import io.matriarch.console.znode.ChangeLog;
 import io.matriarch.server.admin.PageServer;
+import io.matriarch.server.json.Json;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -18,7 +19,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -41,7 +41,6 @@ public final class Clients {
     private final EnsembleMonitor monitor;
     private final SessionPool ownSessions;
     private final @Nullable PageServer server;
-    private final JsonMapper mapper = JsonMapper.builderWithJackson2Defaults().build();
     private final CachedValue<Listing> listing = new CachedValue<>(2_000, this::read);
     private Map<String, Client> before = Map.of();
 
@@ -166,7 +165,8 @@ public final class Clients {
         visible.check(listed.stream()
                 .flatMap(client -> first(now.ephemerals().of(client.session()), query.maxEphemerals()).stream())
                 .toList());
-        ObjectNode root = mapper.createObjectNode().put("total", now.clients().size());
+        ObjectNode root =
+                Json.MAPPER.createObjectNode().put("total", now.clients().size());
         root.put(
                 "consoleSessions",
                 now.clients().stream()
@@ -253,7 +253,7 @@ public final class Clients {
             throw new ApiException(503, "NO_SERVER", "the server did not respond in time");
         }
         return switch (end) {
-            case BEGUN -> mapper.createObjectNode().put("session", session);
+            case BEGUN -> Json.MAPPER.createObjectNode().put("session", session);
             case UNKNOWN -> throw new ApiException(404, "NO_SESSION", "session " + session + " does not exist");
             case REFUSED ->
                 throw new ApiException(

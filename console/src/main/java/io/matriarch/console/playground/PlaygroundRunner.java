@@ -4,6 +4,7 @@ import io.matriarch.admin.journal.ElectionHistory;
 import io.matriarch.console.request.ApiException;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.server.journal.JournalEntry;
+import io.matriarch.server.json.Json;
 import io.matriarch.server.json.JsonLine;
 import io.matriarch.sim.world.Playground;
 import io.matriarch.wire.ServerId;
@@ -19,7 +20,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -36,8 +36,6 @@ public final class PlaygroundRunner {
 
     /** Virtual time starts at 0 so that it cannot be mistaken for real time. */
     private static final long BEGIN_MICROS = 0;
-
-    private final JsonMapper mapper = JsonMapper.builderWithJackson2Defaults().build();
 
     /**
      * Simulates an ensemble.
@@ -60,7 +58,7 @@ public final class PlaygroundRunner {
         long reached = Playground.run(ensemble, all, last + 5_000, MAX_CPU_MILLIS, journals);
         ElectionHistory electionHistory = ElectionHistory.of(journals.texts());
         ArrayNode elections = electionHistory.list();
-        ObjectNode root = mapper.createObjectNode().put("reachedMillis", reached);
+        ObjectNode root = Json.MAPPER.createObjectNode().put("reachedMillis", reached);
         root.put("complete", reached >= last + 5_000 && !journals.isFull());
         root.set("writes", ensemble.clients() == 0 ? null : journals.writes.json(reached));
         root.set("elections", elections);

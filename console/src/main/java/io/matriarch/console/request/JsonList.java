@@ -1,5 +1,6 @@
 package io.matriarch.console.request;
 
+import io.matriarch.server.json.Json;
 import io.matriarch.wire.Bytes;
 import java.util.ArrayList;
 import java.util.List;
@@ -7,10 +8,10 @@ import java.util.Set;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.exc.JacksonIOException;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -18,10 +19,9 @@ import tools.jackson.databind.node.ObjectNode;
  * because a full tree can take 30 times the size of the body.
  */
 public final class JsonList {
-    private static final JsonMapper MAPPER = JsonMapper.builder(JsonFactory.builderWithJackson2Defaults()
-                    .disable(JsonFactory.Feature.CANONICALIZE_PROPERTY_NAMES)
-                    .build())
-            .configureForJackson2()
+    /** Keeps no table of field names, which a body could fill. */
+    private static final JsonFactory FACTORY = JsonFactory.builderWithJackson2Defaults()
+            .disable(JsonFactory.Feature.CANONICALIZE_PROPERTY_NAMES)
             .build();
 
     private JsonList() {}
@@ -34,7 +34,8 @@ public final class JsonList {
     /** Parses {@code body}, keeping only the scalar fields named in {@code fields}. */
     public static <T> List<T> parse(Bytes body, int maxElements, Set<String> fields, Converter<T> converter)
             throws ApiException {
-        try (JsonParser parser = MAPPER.createParser(body.array(), body.offset(), body.length())) {
+        try (JsonParser parser =
+                FACTORY.createParser(ObjectReadContext.empty(), body.array(), body.offset(), body.length())) {
             if (parser.nextToken() != JsonToken.START_ARRAY) {
                 throw ApiException.badRequest("the body must be a JSON list");
             }
@@ -57,13 +58,13 @@ public final class JsonList {
         if (parser.currentToken() != JsonToken.START_OBJECT) {
             throw ApiException.badRequest("Each element of the list must be a JSON object.");
         }
-        ObjectNode element = MAPPER.createObjectNode();
+        ObjectNode element = Json.MAPPER.createObjectNode();
         for (String name = parser.nextName(); name != null; name = parser.nextName()) {
             boolean isScalar = parser.nextToken().isScalarValue();
             if (!fields.contains(name)) {
                 parser.skipChildren();
             } else if (isScalar) {
-                element.set(name, parser.readValueAsTree());
+                element.set(name, Json.MAPPER.readTree(parser));
             } else {
                 throw ApiException.badRequest("The field '" + name + "' must be a string or a number.");
             }

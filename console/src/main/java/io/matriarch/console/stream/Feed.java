@@ -6,6 +6,7 @@ import io.matriarch.console.znode.ChangeLog;
 import io.matriarch.server.history.Change;
 import io.matriarch.server.history.ChangeHistory.Position;
 import io.matriarch.server.http.HttpStream;
+import io.matriarch.server.json.Json;
 import io.matriarch.wire.Zxid;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -20,7 +21,6 @@ import org.apache.zookeeper.WatchedEvent;
 import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooKeeper;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -37,7 +37,6 @@ final class Feed implements Watcher {
     private final List<Credentials> caller;
     private final String path;
     private final @Nullable ChangeLog past;
-    private final JsonMapper mapper = JsonMapper.builderWithJackson2Defaults().build();
     private final RecentEvents kept;
     /** With the position at which each joined. A listener that comes from another server can be ahead of this feed. */
     private final Map<HttpStream, Position> listeners = new LinkedHashMap<>();
@@ -105,7 +104,8 @@ final class Feed implements Watcher {
         return event(
                 ChangeLog.id(place),
                 change.kind().name().toLowerCase(Locale.ROOT),
-                mapper.createObjectNode()
+                Json.MAPPER
+                        .createObjectNode()
                         .put("path", change.path())
                         .put(
                                 "zxid",
@@ -115,7 +115,7 @@ final class Feed implements Watcher {
 
     /** Formats the first event. {@code why} explains why the stream cannot start at the requested position, or is null. */
     String begin(String from, @Nullable Position place, @Nullable String why) {
-        ObjectNode node = mapper.createObjectNode().put("path", path).put("from", from);
+        ObjectNode node = Json.MAPPER.createObjectNode().put("path", path).put("from", from);
         return event(
                 place == null ? null : ChangeLog.id(place),
                 "begin",
@@ -127,7 +127,8 @@ final class Feed implements Watcher {
         return event(
                 to == null ? null : ChangeLog.id(to),
                 "gap",
-                mapper.createObjectNode()
+                Json.MAPPER
+                        .createObjectNode()
                         .put("path", path)
                         .put("from", to == null ? "now" : ChangeLog.id(to))
                         .toString());

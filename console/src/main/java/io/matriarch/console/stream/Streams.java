@@ -12,6 +12,7 @@ import io.matriarch.server.history.ChangeHistory;
 import io.matriarch.server.history.ChangeHistory.Position;
 import io.matriarch.server.http.HttpAnswer;
 import io.matriarch.server.http.HttpStream;
+import io.matriarch.server.json.Json;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -23,7 +24,6 @@ import java.util.function.Consumer;
 import org.apache.zookeeper.KeeperException;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Serves streams of server-sent events: znode changes, leader changes among candidates, and server elections. */
@@ -37,7 +37,6 @@ public final class Streams {
     private final EnsembleMonitor monitor;
     private final Executor workers;
     private final @Nullable ChangeLog past;
-    private final JsonMapper mapper = JsonMapper.builderWithJackson2Defaults().build();
     private final Feeds feeds;
     private final Semaphore freeStreams = new Semaphore(MAX_STREAMS);
     private final Set<HttpStream> open = ConcurrentHashMap.newKeySet();
@@ -185,7 +184,7 @@ public final class Streams {
 
         private synchronized void poll() {
             isDue.set(false);
-            ObjectNode node = mapper.createObjectNode().put("path", path);
+            ObjectNode node = Json.MAPPER.createObjectNode().put("path", path);
             try {
                 ElectionQueue line = ElectionQueue.readLeader(feed.client(), path);
                 CandidateZnode leader = line.leader();

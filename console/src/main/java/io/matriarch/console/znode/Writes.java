@@ -9,6 +9,7 @@ import io.matriarch.console.request.ReadLimit;
 import io.matriarch.console.request.RequestParameters;
 import io.matriarch.console.request.WriteLimit;
 import io.matriarch.server.http.HttpRequest;
+import io.matriarch.server.json.Json;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Permission;
 import java.nio.charset.StandardCharsets;
@@ -34,7 +35,6 @@ import org.apache.zookeeper.proto.SetDataRequest;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -56,7 +56,6 @@ public final class Writes {
     private static final Set<String> OP_FIELDS = Set.of("op", "path", "version", "data", "encoding");
     private static final Set<String> ACL_FIELDS = Set.of("scheme", "id", "perms");
 
-    private final JsonMapper mapper = JsonMapper.builderWithJackson2Defaults().build();
     private final WriteLimit limit;
 
     public Writes(WriteLimit limit) {
@@ -92,7 +91,7 @@ public final class Writes {
     }
 
     private ObjectNode stat(String path, Stat stat) {
-        ObjectNode node = mapper.createObjectNode().put("path", path);
+        ObjectNode node = Json.MAPPER.createObjectNode().put("path", path);
         ZnodeJson.stat(node, stat);
         return node;
     }
@@ -123,7 +122,7 @@ public final class Writes {
     private ObjectNode delete(BatchClient client, String path, HttpRequest request)
             throws ApiException, KeeperException, InterruptedException {
         int version = version(request);
-        ObjectNode result = mapper.createObjectNode().put("path", path);
+        ObjectNode result = Json.MAPPER.createObjectNode().put("path", path);
         if ("true".equals(request.parameter("recursive"))) {
             return result.put("deleted", deleteAll(client, path, version, request));
         }
@@ -191,7 +190,7 @@ public final class Writes {
         if (ops.isEmpty()) {
             throw ApiException.badRequest("the body must be a list of 1 to " + MAX_MULTI_OPS + " operations");
         }
-        ObjectNode root = mapper.createObjectNode();
+        ObjectNode root = Json.MAPPER.createObjectNode();
         ArrayNode results = root.putArray("results");
         for (OpResult result : limit.send(new MultiOperationRecord(ops), () -> execute(client, ops))) {
             ObjectNode node = results.addObject();

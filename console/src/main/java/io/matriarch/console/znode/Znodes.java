@@ -2,6 +2,7 @@ package io.matriarch.console.znode;
 
 import io.matriarch.admin.batch.BatchClient;
 import io.matriarch.console.request.ReadLimit;
+import io.matriarch.server.json.Json;
 import io.matriarch.wire.ZnodePath;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -16,7 +17,6 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -29,8 +29,6 @@ public final class Znodes {
     private static final int MAX_KEPT = 4;
     /** The API lists permissions in the order of their bits, unlike zkCli. */
     private static final String LETTERS = "rwcda";
-
-    private final JsonMapper mapper = JsonMapper.builderWithJackson2Defaults().build();
 
     /** A cached list of children. It is valid only for the same session, cversion and ACL version. */
     private record Names(long sessionId, int childrenVersion, int aclVersion, List<String> sorted) {}
@@ -58,7 +56,7 @@ public final class Znodes {
     public ObjectNode one(ZooKeeper client, String path) throws KeeperException, InterruptedException {
         Stat stat = new Stat();
         byte[] data = client.getData(path, false, stat);
-        ObjectNode node = mapper.createObjectNode().put("path", path);
+        ObjectNode node = Json.MAPPER.createObjectNode().put("path", path);
         ZnodeJson.data(node, data);
         ZnodeJson.stat(node, stat);
         ArrayNode acl = node.putArray("acl");
@@ -126,11 +124,12 @@ public final class Znodes {
             isMore |= fitting.size() < chosen.size();
             chosen = fitting;
         }
-        ObjectNode root = mapper.createObjectNode().put("path", path).put("total", all.size());
+        ObjectNode root = Json.MAPPER.createObjectNode().put("path", path).put("total", all.size());
         ArrayNode children = root.putArray("znodes");
         List<CompletableFuture<@Nullable ObjectNode>> asked = new ArrayList<>();
         for (String name : chosen) {
-            ObjectNode node = mapper.createObjectNode().put("name", name).put("path", ZnodePath.childOf(path, name));
+            ObjectNode node =
+                    Json.MAPPER.createObjectNode().put("name", name).put("path", ZnodePath.childOf(path, name));
             if (batch == null) {
                 asked.add(child(client, ZnodePath.childOf(path, name), node, page.hasData()));
             } else if (batch.containsKey(name)) {
