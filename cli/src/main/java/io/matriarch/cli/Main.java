@@ -153,7 +153,6 @@ public final class Main implements Callable<Integer> {
             // picocli itself checks only for a terminal and NO_COLOR.
             commandLine.setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF));
         }
-        ReleasedAbbreviations.addTo(commandLine);
         commandLine.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandTable::render);
         return ParserSettings.apply(commandLine)
                 .setUsageHelpWidth(Columns.ofTerminal())

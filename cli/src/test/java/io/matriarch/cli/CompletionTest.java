@@ -55,7 +55,7 @@ class CompletionTest {
             help ensemble t                   | words top transfer-leader
             leader r                          | words resume run
             elect --l                         | words --layout --lost-exit-code
-            'elect --l '                      | words curator_latch curator_selector kazoo matriarch mesos
+            'elect --la '                     | words curator_latch curator_selector kazoo matriarch mesos
             elect --layout=K                  | words KAZOO
             elect -- run --l                  | files
             ensemble top --so b               | words bytes

@@ -15,9 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -55,20 +53,6 @@ class OptionConventionTest {
     /** The subcommands that need no --json. A top-level command declares this with {@link Trait#NO_JSON}. */
     private static final String WITHOUT_REPORT =
             "matriarch (app (add|grant|revoke)|certs (renew|rotate)|member .*|context (add|use|remove)|ensemble (rolling-restart|transfer-leader))";
-
-    private static final Map<String, String> SAMPLES = Map.of(
-            "--layout",
-            "kazoo",
-            "--bind",
-            "127.0.0.1",
-            "--at",
-            "latest",
-            "--before",
-            "latest",
-            "--since",
-            "latest",
-            "--until",
-            "latest");
 
     private static final List<CommandSpec> COMMANDS =
             withSubcommands(Main.commandLine()).toList();
@@ -323,56 +307,5 @@ class OptionConventionTest {
                 "matriarch " + command,
                 Stream.concat(Stream.of(before), words.stream()).toArray(String[]::new));
         assertThat(result.matchedPositionalValue(0, List.<String>of())).isEqualTo(words);
-    }
-
-    static Stream<String> releasedCommands() throws IOException {
-        return Files.readAllLines(Path.of("src/test/resources/released-options.txt")).stream()
-                .filter(line -> !line.startsWith("#"));
-    }
-
-    /** Rebuilds the released command, so that picocli itself decides which abbreviations were valid. */
-    @ParameterizedTest
-    @MethodSource("releasedCommands")
-    void releasedNamesAndAbbreviations_stillParse(String line) {
-        String command = line.substring(0, line.indexOf(':'));
-        List<String> options = List.of(line.substring(command.length() + 2).split(" "));
-        CommandSpec released = CommandSpec.create();
-        released.parser().abbreviatedOptionsAllowed(true).collectErrors(true);
-        options.forEach(option ->
-                released.addOption(OptionSpec.builder(option.replace("=", "").split("\\|"))
-                        .type(option.endsWith("=") ? String.class : boolean.class)
-                        .build()));
-        CommandLine releasedParser = new CommandLine(released);
-        released.optionsMap().forEach((name, old) -> {
-            OptionSpec current = spec(command).optionsMap().get(name);
-            assertThat(current).as(name).isNotNull();
-            String value = isDuration(current) ? "1s" : SAMPLES.getOrDefault(name, "1");
-            for (String word : abbreviations(name)) {
-                String[] arguments = old.arity().max() == 0 ? new String[] {word} : new String[] {word, value};
-                ParseResult before = releasedParser.parseArgs(arguments);
-                if (word.equals(name) || (before.errors().isEmpty() && before.hasMatchedOption(old))) {
-                    assertThat(parse(command, arguments).matchedOptions())
-                            .as(word)
-                            .contains(current);
-                    assertThat(parse(command, String.join("=", arguments)).matchedOptions())
-                            .as(word)
-                            .contains(current);
-                }
-            }
-        });
-    }
-
-    /** Returns every way to shorten or omit the words of a name, such as --s-t for --session-timeout. */
-    private static Set<String> abbreviations(String name) {
-        Set<String> all = new TreeSet<>();
-        for (String part : name.split("(?<=\\w)(?=-)", -1)) {
-            List<String> heads = all.isEmpty() ? List.of("") : List.copyOf(all);
-            for (int end = part.lastIndexOf('-') + 2; end <= part.length(); end++) {
-                for (String head : heads) {
-                    all.add(head + part.substring(0, end));
-                }
-            }
-        }
-        return all;
     }
 }
