@@ -29,6 +29,7 @@
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId></dependency>
+    <dependency><groupId>commons-io</groupId><artifactId>commons-io</artifactId></dependency>
     <dependency><groupId>org.jline</groupId><artifactId>jline-reader</artifactId></dependency>
     <dependency><groupId>org.jline</groupId><artifactId>jline-terminal-ffm</artifactId></dependency>
     <dependency><groupId>io.github.java-diff-utils</groupId><artifactId>java-diff-utils</artifactId></dependency>
@@ -66,27 +67,75 @@
         </configuration>
       </plugin>
       <plugin>
-        <!-- Copies the libraries to target/lib, so that bin/matriarch needs neither Maven nor the local repository. -->
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
+        <artifactId>maven-shade-plugin</artifactId>
+        <configuration combine.self="override"/>
         <executions>
           <execution>
-            <id>launcher-class-path</id>
-            <phase>package</phase>
-            <goals><goal>copy-dependencies</goal></goals>
+            <!--
+              Keeps only the used part of Bouncy Castle, in a private package. The whole library would add 18 MB. Under its own name, Netty
+              would load it in every server, and it would conflict with the signed copy of Hadoop or Kafka. This is a step of its own,
+              so that Netty's references to the library stay as they are. The module dist also uses the result.
+            -->
+            <id>default</id>
             <configuration>
-              <includeScope>runtime</includeScope>
-              <outputDirectory>${project.build.directory}/lib</outputDirectory>
-              <overWriteSnapshots>true</overWriteSnapshots>
+              <outputFile>${project.build.directory}/shaded/cli.jar</outputFile>
+              <artifactSet><includes><include>io.matriarch:matriarch-provision</include><include>org.bouncycastle</include></includes></artifactSet>
+              <minimizeJar>true</minimizeJar>
+              <relocations>
+                <relocation><pattern>org.bouncycastle</pattern><shadedPattern>io.matriarch.shaded.org.bouncycastle</shadedPattern></relocation>
+              </relocations>
+              <filters>
+                <filter><artifact>io.matriarch:matriarch-provision</artifact><includes><include>**</include></includes></filter>
+                <filter><artifact>*:*</artifact><excludes><exclude>META-INF/**</exclude></excludes></filter>
+              </filters>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- bin/matriarch runs from one merged jar, because opening forty takes a tenth of a server's startup time. -->
+            <id>merged-jar</id>
+            <phase>package</phase>
+            <goals><goal>shade</goal></goals>
+            <configuration>
+              <outputFile>${project.build.directory}/shaded/merged.jar</outputFile>
+              <extraJars><extraJar>${project.build.directory}/shaded/cli.jar</extraJar></extraJars>
+              <artifactSet>
+                <excludes>
+                  <exclude>io.matriarch:matriarch-provision</exclude>
+                  <exclude>org.bouncycastle</exclude>
+                  <exclude>io.netty:netty-tcnative-boringssl-static</exclude>
+                </excludes>
+              </artifactSet>
+              <filters>
+                <!-- cli.jar has these classes. The plugin would ignore extra jars if the artifact set excluded this module. -->
+                <filter><artifact>io.matriarch:matriarch-cli</artifact><excludes><exclude>**</exclude></excludes></filter>
+                <filter>
+                  <artifact>*:*</artifact>
+                  <excludes>
+                    <exclude>**/module-info.class</exclude>
+                    <exclude>META-INF/MANIFEST.MF</exclude>
+                    <exclude>META-INF/INDEX.LIST</exclude>
+                    <exclude>META-INF/*.properties</exclude>
+                    <exclude>META-INF/LICENSE*</exclude>
+                    <exclude>META-INF/NOTICE*</exclude>
+                    <exclude>META-INF/license/**</exclude>
+                    <exclude>META-INF/maven/**</exclude>
+                    <exclude>META-INF/services/org.slf4j.spi.SLF4JServiceProvider</exclude>
+                  </excludes>
+                </filter>
+              </filters>
+              <transformers>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                  <resource>META-INF/services/org.slf4j.spi.SLF4JServiceProvider</resource>
+                  <file>${project.basedir}/src/main/launcher/META-INF/services/org.slf4j.spi.SLF4JServiceProvider</file>
+                </transformer>
+              </transformers>
             </configuration>
           </execution>
         </executions>
       </plugin>
       <plugin>
-        <!--
-          bin/matriarch runs from one merged jar, because opening forty takes a tenth of a server's startup time. Files in
-          src/main/launcher override files of the same name. The launcher skips the build while the stamp is newer than all sources.
-        -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
@@ -106,30 +155,19 @@
             </configuration>
           </execution>
           <execution>
-            <!-- Otherwise the old jar of a renamed or upgraded library would remain and shadow the new one. -->
-            <id>launcher-class-path-anew</id>
-            <phase>prepare-package</phase>
-            <goals><goal>run</goal></goals>
-            <configuration><target><delete dir="${project.build.directory}/lib"/></target></configuration>
-          </execution>
-          <execution>
+            <!-- The launcher skips the build while the stamp is newer than all sources. -->
             <id>launcher-stamp</id>
             <phase>package</phase>
             <goals><goal>run</goal></goals>
             <configuration>
               <target>
                 <mkdir dir="${project.build.directory}/launcher"/>
-                <jar destfile="${project.build.directory}/launcher/merged.jar" compress="false" duplicate="preserve">
-                  <fileset dir="src/main/launcher"/>
-                  <zipfileset src="${project.build.directory}/${project.build.finalName}.jar"/>
-                  <zipgroupfileset dir="${project.build.directory}/lib" includes="*.jar" excludes="netty-tcnative-boringssl-static-*"/>
-                </jar>
                 <!-- Replace the jar by renaming, because servers may be running from the previous one. -->
                 <java classname="io.matriarch.bundle.BundleJar" classpathref="maven.compile.classpath" fork="true" failonerror="true">
-                  <arg file="${project.build.directory}/launcher/merged.jar"/>
+                  <arg file="${project.build.directory}/shaded/merged.jar"/>
                   <arg file="${project.build.directory}/launcher/new.jar"/>
                 </java>
-                <delete file="${project.build.directory}/launcher/merged.jar"/>
+                <delete file="${project.build.directory}/shaded/merged.jar"/>
                 <move file="${project.build.directory}/launcher/new.jar" tofile="${project.build.directory}/launcher/matriarch.jar"/>
                 <touch file="${project.build.directory}/launcher/stamp"/>
               </target>

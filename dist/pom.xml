@@ -22,7 +22,7 @@
   <dependencies>
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-cli</artifactId></dependency>
     <!-- The version that ZooKeeper ships, so that its shell and tools parse arguments and print their usage in the same way. -->
-    <dependency><groupId>commons-cli</groupId><artifactId>commons-cli</artifactId><version>1.5.0</version><scope>runtime</scope></dependency>
+    <dependency><groupId>commons-cli</groupId><artifactId>commons-cli</artifactId><version>1.5.0</version></dependency>
     <!-- Needed by ZooKeeper's snapshot and log tools, which are in the ZooKeeper jar. -->
     <dependency><groupId>io.dropwizard.metrics</groupId><artifactId>metrics-core</artifactId><version>${dropwizard.version}</version><scope>runtime</scope></dependency>
     <dependency><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>${snappy.version}</version><scope>runtime</scope></dependency>
@@ -41,6 +41,7 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
+            <!-- The tests compare the merged jar with these. -->
             <id>libraries</id>
             <phase>prepare-package</phase>
             <goals><goal>copy-dependencies</goal></goals>
@@ -68,6 +69,92 @@
         </executions>
       </plugin>
       <plugin>
+        <!-- A server starts a quarter faster from a single uncompressed jar than from forty jars. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-shade-plugin</artifactId>
+        <configuration combine.self="override">
+          <outputFile>${project.build.directory}/merged.jar</outputFile>
+          <!-- Has the modules cli and provision, with the used part of Bouncy Castle. -->
+          <extraJars><extraJar>${project.basedir}/../cli/target/shaded/cli.jar</extraJar></extraJars>
+          <artifactSet>
+            <excludes>
+              <exclude>io.matriarch:matriarch-cli</exclude>
+              <exclude>io.matriarch:matriarch-provision</exclude>
+              <exclude>org.bouncycastle</exclude>
+              <exclude>io.netty:netty-tcnative-boringssl-static</exclude>
+            </excludes>
+          </artifactSet>
+          <relocations>
+            <!-- ZooKeeper's version would hide the newer one that Solr's tools need on the same class path. -->
+            <relocation><pattern>org.apache.commons.cli</pattern><shadedPattern>io.matriarch.shaded.org.apache.commons.cli</shadedPattern></relocation>
+          </relocations>
+          <filters>
+            <!-- Files that several libraries contain. Licenses are shipped next to the jar, and a module descriptor would apply to the whole jar. -->
+            <filter>
+              <artifact>*:*</artifact>
+              <excludes>
+                <exclude>**/module-info.class</exclude>
+                <exclude>META-INF/MANIFEST.MF</exclude>
+                <exclude>META-INF/INDEX.LIST</exclude>
+                <exclude>META-INF/*.properties</exclude>
+                <exclude>META-INF/LICENSE*</exclude>
+                <exclude>META-INF/NOTICE*</exclude>
+                <exclude>META-INF/license/**</exclude>
+                <exclude>META-INF/maven/**</exclude>
+              </excludes>
+            </filter>
+            <filter>
+              <!-- The classes that this module replaces. -->
+              <artifact>org.apache.zookeeper:zookeeper</artifact>
+              <excludes>
+                <exclude>org/apache/zookeeper/cli/CliParseException.class</exclude>
+                <exclude>org/apache/zookeeper/server/PurgeTxnLog*</exclude>
+                <exclude>org/apache/zookeeper/server/ZooKeeperServerMain.class</exclude>
+                <exclude>org/apache/zookeeper/server/embedded/ZooKeeperServerEmbeddedImpl*</exclude>
+                <exclude>org/apache/zookeeper/server/quorum/QuorumPeerMain.class</exclude>
+                <exclude>org/apache/zookeeper/version/VersionInfoMain.class</exclude>
+              </excludes>
+            </filter>
+            <filter>
+              <!-- Jackson 3 has the same files. -->
+              <artifact>com.fasterxml.jackson.core:jackson-core</artifact>
+              <excludes><exclude>META-INF/FastDoubleParser-*</exclude></excludes>
+            </filter>
+            <filter>
+              <!-- This module has the only provider. -->
+              <artifact>ch.qos.logback:logback-classic</artifact>
+              <excludes><exclude>META-INF/services/org.slf4j.spi.SLF4JServiceProvider</exclude></excludes>
+            </filter>
+            <filter>
+              <!-- The native libraries for platforms on which the scripts do not run. -->
+              <artifact>org.xerial.snappy:snappy-java</artifact>
+              <excludes>
+                <exclude>org/xerial/snappy/native/Windows/**</exclude>
+                <exclude>org/xerial/snappy/native/Linux/android-*/**</exclude>
+              </excludes>
+            </filter>
+          </filters>
+          <transformers>
+            <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
+            <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
+              <manifestEntries>
+                <Manifest-Version>1.0</Manifest-Version>
+                <Created-By>Matriarch</Created-By>
+                <Multi-Release>true</Multi-Release>
+              </manifestEntries>
+            </transformer>
+          </transformers>
+        </configuration>
+        <executions>
+          <execution>
+            <id>once-more</id>
+            <phase>pre-integration-test</phase>
+            <goals><goal>shade</goal></goals>
+            <configuration><skip>${skipTests}</skip></configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
@@ -85,20 +172,6 @@
             </configuration>
           </execution>
           <execution>
-            <id>moved-pages</id>
-            <phase>prepare-package</phase>
-            <goals><goal>run</goal></goals>
-            <configuration>
-              <target>
-                <delete dir="${project.build.directory}/moved-pages"/>
-                <java sourcefile="${project.basedir}/src/assembly/java/MovedPages.java" fork="true" failonerror="true">
-                  <arg file="src/assembly/moved-pages.txt"/>
-                  <arg file="${project.build.directory}/moved-pages"/>
-                </java>
-              </target>
-            </configuration>
-          </execution>
-          <execution>
             <id>one-jar</id>
             <phase>package</phase>
             <goals><goal>run</goal></goals>
@@ -106,26 +179,28 @@
               <target>
                 <!-- Scripts and the image find the tarball with a wildcard, which must not match that of an earlier version. -->
                 <delete><fileset dir="${project.build.directory}" includes="matriarch-*.tar.gz,once-more/*.tar.gz"/></delete>
-                <ant antfile="src/assembly/one-jar.xml" inheritRefs="true">
-                  <property name="build" value="${project.build.directory}"/>
-                  <property name="first" value="${project.build.finalName}.jar"/>
-                </ant>
+                <java classname="io.matriarch.bundle.BundleJar" classpathref="maven.compile.classpath" fork="true" failonerror="true">
+                  <arg file="${project.build.directory}/merged.jar"/>
+                  <arg file="${project.build.directory}/matriarch.jar"/>
+                </java>
+                <delete file="${project.build.directory}/merged.jar"/>
               </target>
             </configuration>
           </execution>
           <execution>
-            <!-- For SameBytesIT: build again, from the same classes with newer timestamps. -->
+            <!-- For TarballIT: build again from the same classes, and from license files with newer timestamps. -->
             <id>once-more</id>
             <phase>pre-integration-test</phase>
             <goals><goal>run</goal></goals>
             <configuration>
               <skip>${skipTests}</skip>
               <target>
-                <touch><fileset dir="${project.build.directory}/libraries"/><fileset dir="${project.build.directory}/licenses"/></touch>
-                <ant antfile="src/assembly/one-jar.xml" inheritRefs="true">
-                  <property name="build" value="${project.build.directory}"/>
-                  <property name="first" value="${project.build.finalName}.jar"/>
-                </ant>
+                <touch><fileset dir="${project.build.directory}/licenses"/></touch>
+                <java classname="io.matriarch.bundle.BundleJar" classpathref="maven.compile.classpath" fork="true" failonerror="true">
+                  <arg file="${project.build.directory}/merged.jar"/>
+                  <arg file="${project.build.directory}/matriarch.jar"/>
+                </java>
+                <delete file="${project.build.directory}/merged.jar"/>
               </target>
             </configuration>
           </execution>

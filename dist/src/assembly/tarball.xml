@@ -23,13 +23,6 @@
         <include>examples/*/pom.xml</include><include>examples/*/src/**</include>
       </includes>
     </fileSet>
-    <fileSet>
-      <!-- The pointer pages of moved-pages.txt. -->
-      <directory>target/moved-pages</directory><outputDirectory>docs</outputDirectory>
-      <fileMode>0644</fileMode><directoryMode>0755</directoryMode>
-      <!-- Only files, or the tarball would have the directory docs twice. -->
-      <includes><include>**/*.md</include></includes>
-    </fileSet>
     <fileSet><directory>src/licenses</directory><outputDirectory>licenses</outputDirectory><fileMode>0644</fileMode><directoryMode>0755</directoryMode></fileSet>
     <fileSet>
       <directory>target/licenses</directory><outputDirectory>licenses</outputDirectory><fileMode>0644</fileMode><directoryMode>0755</directoryMode>

@@ -8,6 +8,7 @@ import java.lang.reflect.Array;
 import java.lang.reflect.Constructor;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -145,6 +146,34 @@ class BundledClassesIT {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {TARBALL_JAR, "../cli/target/launcher/matriarch.jar"})
+    void serviceFiles_areMerged_andNameOnlyBundledClasses(String file) throws IOException {
+        Map<String, List<String>> providers = new TreeMap<>();
+        try (JarFile jar = new JarFile(file)) {
+            for (JarEntry entry : Collections.list(jar.entries())) {
+                if (entry.getName().matches("META-INF/services/.+")) {
+                    providers.put(
+                            entry.getName().substring("META-INF/services/".length()),
+                            new String(jar.getInputStream(entry).readAllBytes(), StandardCharsets.UTF_8)
+                                    .lines()
+                                    .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                                    .toList());
+                }
+            }
+            assertThat(providers.values().stream().flatMap(List::stream))
+                    .allMatch(name -> jar.getEntry(name.strip().replace('.', '/') + ".class") != null);
+            assertThat(jar.stream().map(JarEntry::getName)).noneMatch(name -> name.startsWith("org/bouncycastle/"));
+        }
+        assertThat(providers.get("org.slf4j.spi.SLF4JServiceProvider"))
+                .singleElement()
+                .asString()
+                .startsWith("io.matriarch.");
+        assertThat(providers.get("org.jline.terminal.spi.TerminalProvider"))
+                .anyMatch(name -> name.contains(".ffm."))
+                .anyMatch(name -> name.contains(".exec."));
+    }
+
     private static boolean isReplaced(String name) {
         return Files.exists(Path.of("target/classes", PREFIX + name + ".class"));
     }
@@ -160,7 +189,8 @@ class BundledClassesIT {
     private static void addIfVisible(List<String> api, int access, String member) {
         int visible = Opcodes.ACC_PUBLIC | Opcodes.ACC_PROTECTED;
         if ((access & visible) != 0) {
-            api.add(member + " " + (access & (visible | Opcodes.ACC_STATIC | Opcodes.ACC_FINAL)));
+            api.add(member.replace("io/matriarch/shaded/", "") + " "
+                    + (access & (visible | Opcodes.ACC_STATIC | Opcodes.ACC_FINAL)));
         }
     }
 

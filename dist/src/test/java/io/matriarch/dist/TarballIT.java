@@ -9,6 +9,7 @@ import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -16,6 +17,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -25,6 +28,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is in matriarch-VERSION.tar.gz. */
 class TarballIT {
+    private static final Pattern NAMED_PAGE = Pattern.compile("(docs/[\\w/.-]+\\.md)(?:#([\\w-]+))?");
+
     @TempDir
     private static Path directory;
 
@@ -59,6 +64,31 @@ class TarballIT {
                 .isNotEmpty()
                 .filteredOn(Files::notExists)
                 .isEmpty();
+    }
+
+    @Test
+    void everyPageThatAMessageAlertOrScriptNames_isInTheTarball() throws IOException {
+        List<byte[]> contents = new ArrayList<>(
+                ownClassesIn(installation.file("lib/matriarch.jar")).values());
+        for (String part : List.of("bin", "conf", "libexec", "monitoring", "systemd")) {
+            try (Stream<Path> files = Files.walk(installation.file(part))) {
+                for (Path file : files.filter(Files::isRegularFile).toList()) {
+                    contents.add(Files.readAllBytes(file));
+                }
+            }
+        }
+        List<MatchResult> links = contents.stream()
+                .flatMap(content -> NAMED_PAGE
+                        .matcher(new String(content, StandardCharsets.ISO_8859_1))
+                        .results())
+                .toList();
+        assertThat(links).isNotEmpty().allSatisfy(link -> {
+            Path page = installation.file(link.group(1));
+            assertThat(page).isRegularFile();
+            if (link.group(2) != null) {
+                assertThat(MarkdownLinks.anchorsIn(page)).as(link.group()).contains(link.group(2));
+            }
+        });
     }
 
     @Test

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDateTime;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -15,9 +16,12 @@ import java.util.zip.ZipOutputStream;
 
 /** Copies a merged jar, and adapts the libraries in it. */
 public final class BundleJar {
+    /** A fixed time that does not depend on the time zone keeps the build reproducible. */
+    private static final LocalDateTime ENTRY_TIME = LocalDateTime.of(2026, 1, 1, 0, 0);
+
     private BundleJar() {}
 
-    /** Usage: {@code BundleJar FROM.jar TO.jar}. The output jar is not compressed. */
+    /** Usage: {@code BundleJar FROM.jar TO.jar}. The output jar is not compressed, so that classes load faster. */
     public static void main(String[] arguments) throws IOException {
         if (arguments.length != 2) {
             throw new IllegalArgumentException("usage: BundleJar FROM.jar TO.jar");
@@ -27,9 +31,8 @@ public final class BundleJar {
         BundledServerGuard.apply(entries);
         EnvironmentLogGuard.apply(entries);
         ServletMethods.remove(entries);
-        BouncyCastleSubset.apply(entries);
         PicocliUpgrade.apply(entries);
-        write(CommonsCliRelocation.relocated(entries), Path.of(arguments[1]));
+        write(entries, Path.of(arguments[1]));
     }
 
     /** Reads the entries in their original order, so that the manifest stays first. */
@@ -52,6 +55,7 @@ public final class BundleJar {
                 CRC32 checksum = new CRC32();
                 checksum.update(content.getValue());
                 ZipEntry entry = new ZipEntry(content.getKey());
+                entry.setTimeLocal(ENTRY_TIME);
                 entry.setSize(content.getValue().length);
                 entry.setCrc(checksum.getValue());
                 out.putNextEntry(entry);

@@ -7,16 +7,15 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.ClassNode;
 
 /**
- * Converts picocli's Java 5 class files to the format of Java 8. Java 17 leaves the old format out of a dynamic class archive, so every
- * command would parse and verify 180 classes.
+ * Converts picocli's Java 5 class files to the format of Java 8. Java 25 leaves the old format out of an AOT cache, so every command would
+ * parse and verify 180 classes. {@code -Xlog:class+load} shows whether a newer Java or picocli still needs this.
  */
 final class PicocliUpgrade {
     private PicocliUpgrade() {}
 
     /** Rewrites picocli among the entries of a jar. */
     static void apply(Map<String, byte[]> entries) {
-        // Stack map frames need the class hierarchy. The merged jar cannot supply it: it has the signature files of one
-        // library.
+        // Stack map frames need the class hierarchy.
         ClassLoader types = new ClassLoader(ClassLoader.getPlatformClassLoader()) {
             @Override
             protected Class<?> findClass(String name) throws ClassNotFoundException {

@@ -7,7 +7,8 @@ import org.objectweb.asm.tree.ClassNode;
 
 /**
  * Removes the methods of ZooKeeper's authentication providers that take a servlet request. Only ZooKeeper's admin server calls them. The
- * Servlet API is not in the jar, so they would break reflection on these classes, including the JVM's search for a main method.
+ * Servlet API is not in the jar, so they would break reflection on these classes, including the JVM's search for a main method. A bundled
+ * copy of the API would hide that of an application which uses the jar in place of ZooKeeper's.
  */
 final class ServletMethods {
     private ServletMethods() {}
