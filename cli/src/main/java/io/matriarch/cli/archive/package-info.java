@@ -1,4 +1,4 @@
-/** Parses the arguments that name stored data and a point in its history. */
+/** Parses the arguments that name a point in the history of stored data. */
 @NullMarked
 package io.matriarch.cli.archive;
 

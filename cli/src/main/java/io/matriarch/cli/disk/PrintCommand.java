@@ -1,7 +1,7 @@
 package io.matriarch.cli.disk;
 
-import io.matriarch.storage.FileSystem;
-import io.matriarch.storage.RealFileSystem;
+import io.matriarch.backup.archive.ArchiveException;
+import io.matriarch.backup.disk.Finding;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,20 +25,18 @@ abstract class PrintCommand implements Callable<Integer> {
     @Mixin
     OutputOptions appearance = new OutputOptions();
 
-    final FileSystem files = new RealFileSystem();
-
     /** Returns the files and directories from the command line. */
     abstract List<Path> places();
 
     /** Prints the contents of {@code place} and any problems to {@code report}. */
     abstract void read(Path place, Report report) throws IOException;
 
-    /** Returns the directory that {@code option} gives, or {@code otherwise} if the option is absent. */
-    final String directoryOf(String option, @Nullable Path given, String otherwise) {
+    /** Returns the value of {@code option}, which must be a directory if it is present. */
+    final @Nullable Path existingDirectory(String option, @Nullable Path given) {
         if (given != null && !Files.isDirectory(given)) {
             throw new ParameterException(spec.commandLine(), option + " " + given + " is not a directory");
         }
-        return given == null ? otherwise : given.toString();
+        return given;
     }
 
     @Override
@@ -52,6 +50,8 @@ abstract class PrintCommand implements Callable<Integer> {
         for (Path place : places()) {
             try {
                 read(place, report);
+            } catch (ArchiveException e) {
+                throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
             } catch (IOException e) {
                 report.print(new Finding(true, place.toString(), -1, null, "cannot be read: " + e, "check the disk"));
             }

@@ -1,16 +1,11 @@
 package io.matriarch.cli.disk;
 
-import io.matriarch.cli.archive.ConfigArgument;
-import io.matriarch.server.DirectoryLocks;
+import io.matriarch.backup.archive.ArchiveException;
+import io.matriarch.backup.disk.DirectoryPurge;
 import io.matriarch.server.ServerStartException;
-import io.matriarch.server.config.ToolConfig;
-import io.matriarch.storage.BackupGuard;
 import io.matriarch.storage.Purge;
-import io.matriarch.storage.RealFileSystem;
-import io.matriarch.storage.StorageOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -68,69 +63,39 @@ public final class PurgeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        ToolConfig.Directories configured = ConfigArgument.directories(spec, dataDir);
-        if (configured != null) {
-            dataDir = configured.dataDir();
-            logDir = logDir == null ? configured.dataLogDir() : logDir;
-        }
-        Path logs = logDir == null ? dataDir : logDir;
-        String objection = BackupGuard.objection(dataDir, logs);
-        if (objection != null) {
-            throw new ParameterException(spec.commandLine(), objection + ".");
-        }
         if (retained < Purge.MIN_RETAINED) {
             throw new ParameterException(
                     spec.commandLine(), "--retain must be at least " + Purge.MIN_RETAINED + ", not " + retained);
         }
-        for (Path dir : new Path[] {dataDir, logs}) {
-            if (!Files.isDirectory(dir.resolve("version-2"))) {
-                throw new ParameterException(spec.commandLine(), dir.resolve("version-2") + " is not a directory");
-            }
-        }
         try {
-            return isDryRun ? purge(logs) : purgeLocked(logs);
-        } catch (IOException e) {
-            spec.commandLine().getErr().println("matriarch purge: " + e);
-            return ExitCode.SOFTWARE;
-        }
-    }
-
-    /** Keeps a stopped server from starting meanwhile. {@link Purge#perform} is safe alongside a running one. */
-    private int purgeLocked(Path logs) throws IOException {
-        DirectoryLocks locks;
-        try {
-            locks = DirectoryLocks.takeIfFree(dataDir, logs);
+            return switch (DirectoryPurge.of(dataDir, logDir, retained).run(isDryRun, this::print)) {
+                case DONE -> ExitCode.OK;
+                case CORRUPT_SNAPSHOT -> ExitCode.SOFTWARE;
+                case STOPPED_EARLY ->
+                    fail(
+                            "stopped early because the server is replacing or truncating its history. Run the command"
+                                    + " again once the server is serving.",
+                            ExitCode.SOFTWARE);
+            };
+        } catch (ArchiveException e) {
+            throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
         } catch (ServerStartException e) {
-            spec.commandLine().getErr().println("matriarch purge: " + e.getMessage());
-            return e.exitCode();
-        }
-        try {
-            return purge(logs);
-        } finally {
-            locks.close();
+            return fail(String.valueOf(e.getMessage()), e.exitCode());
+        } catch (IOException e) {
+            return fail(e.toString(), ExitCode.SOFTWARE);
         }
     }
 
-    private int purge(Path logs) throws IOException {
+    private void print(Purge.Plan plan) {
         PrintWriter out = spec.commandLine().getOut();
-        StorageOptions options = StorageOptions.in(dataDir.toString()).withLogDir(logs.toString());
-        Purge purge = new Purge(new RealFileSystem(), options, retained);
-        Purge.Plan plan = purge.plan();
         plan.kept().forEach(path -> out.println("keeping " + path));
         plan.broken().forEach(path -> out.println("corrupt, not counted: " + path));
         plan.removable().forEach(path -> out.println((isDryRun ? "would remove " : "removing ") + path));
-        if (!isDryRun) {
-            purge.perform(plan);
-            if (plan.removable().stream().map(Path::of).anyMatch(Files::exists)) {
-                out.flush();
-                spec.commandLine()
-                        .getErr()
-                        .println("matriarch purge: stopped early because the server is replacing or truncating its"
-                                + " history. Run the command again once the server is serving.");
-                return ExitCode.SOFTWARE;
-            }
-        }
         out.flush();
-        return plan.broken().isEmpty() ? ExitCode.OK : ExitCode.SOFTWARE;
+    }
+
+    private int fail(String message, int exitCode) {
+        spec.commandLine().getErr().println("matriarch purge: " + message);
+        return exitCode;
     }
 }

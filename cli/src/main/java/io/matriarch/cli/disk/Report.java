@@ -1,13 +1,14 @@
 package io.matriarch.cli.disk;
 
+import io.matriarch.backup.disk.Finding;
 import io.matriarch.cli.terminal.Wrapping;
+import io.matriarch.server.json.Json;
+import io.matriarch.storage.StoredFile;
 import io.matriarch.wire.Zxid;
 import java.io.PrintWriter;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Prints lines as text or JSON and counts the problems. */
 final class Report {
-    private final JsonMapper mapper = JsonMapper.builderWithJackson2Defaults().build();
     private final PrintWriter out;
     private final boolean isJson;
     private long wrongCount;
@@ -22,7 +23,14 @@ final class Report {
             out.println(Wrapping.atTerminal(line.toString()));
             return;
         }
-        out.println(mapper.writeValueAsString(line.fields()));
+        out.println(Json.MAPPER.writeValueAsString(line.fields()));
+    }
+
+    /** Prints a file's name above its contents. In JSON, each line names its file. */
+    void printHeading(StoredFile file) {
+        if (!isJson) {
+            print(new PrintedLine("file").bare("file", file.path()));
+        }
     }
 
     void print(Finding finding) {

@@ -1,16 +1,12 @@
 package io.matriarch.cli.disk;
 
-import io.matriarch.cli.archive.ConfigArgument;
-import io.matriarch.server.config.ToolConfig;
-import io.matriarch.storage.StoredFile;
+import io.matriarch.backup.disk.SnapshotInspection;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** {@code matriarch snapshot}: prints and verifies snapshots. */
@@ -50,30 +46,7 @@ public final class SnapshotCommand extends PrintCommand {
 
     @Override
     void read(Path argument, Report report) throws IOException {
-        ToolConfig.Directories configured = ConfigArgument.directories(spec, argument);
-        Path place = configured == null ? argument : configured.dataDir();
-        StoredFile only = Files.isDirectory(place) ? null : StoredFile.at(place.toString());
-        String directory = only == null ? place.toString() : only.directory();
-        List<StoredFile> snapshots = only == null ? StoredFile.snapshotsIn(files, directory) : List.of(only);
-        if (snapshots.isEmpty()) {
-            throw new ParameterException(
-                    spec.commandLine(),
-                    place + " contains no snapshots"
-                            + (configured == null ? "; specify the server's zoo.cfg or its dataDir" : ""));
-        }
-        String logDirectory = directoryOf(
-                "--logs",
-                logPlace,
-                configured == null ? directory : configured.dataLogDir().toString());
-        List<StoredFile> logs = StoredFile.logsIn(files, logDirectory);
-        if (logs.isEmpty() && only == null) {
-            report.print(Finding.note(
-                    logDirectory,
-                    "contains no transaction logs, so no snapshot is checked against a log",
-                    configured == null ? "if the server has a dataLogDir, specify its zoo.cfg instead" : ""));
-        }
-        for (StoredFile snapshot : snapshots) {
-            new SnapshotPrinter(files, snapshot, logs, range, appearance, report).read();
-        }
+        SnapshotInspection.run(
+                argument, existingDirectory("--logs", logPlace), new SnapshotPrinter(range, appearance, report));
     }
 }

@@ -1,4 +1,4 @@
-package io.matriarch.cli.disk;
+package io.matriarch.backup.disk;
 
 import io.matriarch.backup.archive.ReplayedTree;
 import io.matriarch.core.tree.DataTree;

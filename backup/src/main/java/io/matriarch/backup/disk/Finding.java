@@ -1,4 +1,4 @@
-package io.matriarch.cli.disk;
+package io.matriarch.backup.disk;
 
 import io.matriarch.storage.StoredFile;
 import io.matriarch.wire.Zxid;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param what the description
  * @param remedy the fix; empty if no action is needed
  */
-record Finding(
+public record Finding(
         boolean isWrong, String file, long offset, @Nullable Zxid zxid, String what, String remedy) {
     /** The fix for a history that differs from what the ensemble committed. */
     static final String GET_A_SNAPSHOT =
