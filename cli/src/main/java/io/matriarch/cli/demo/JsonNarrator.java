@@ -3,13 +3,13 @@ package io.matriarch.cli.demo;
 import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.matriarch.candidate.Leadership;
+import io.matriarch.server.json.Json;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.text.Hex;
 import java.io.PrintWriter;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.ser.std.ToStringSerializer;
@@ -20,7 +20,8 @@ import tools.jackson.databind.ser.std.ToStringSerializer;
  * strings, because many JSON parsers do not support 64-bit integers.
  */
 final class JsonNarrator implements Narrator {
-    private final ObjectMapper mapper = JsonMapper.builderWithJackson2Defaults()
+    private final ObjectMapper mapper = Json.MAPPER
+            .rebuild()
             .addModule(new SimpleModule()
                     .addSerializer(Zxid.class, ToStringSerializer.instance)
                     .addSerializer(ServerId.class, ToStringSerializer.instance)

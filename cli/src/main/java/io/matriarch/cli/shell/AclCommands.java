@@ -1,5 +1,6 @@
 package io.matriarch.cli.shell;
 
+import io.matriarch.admin.znode.ZnodeTrees;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -7,8 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 import org.apache.zookeeper.KeeperException;
-import org.apache.zookeeper.KeeperException.NoNodeException;
-import org.apache.zookeeper.ZKUtil;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.ClientInfo;
 import org.apache.zookeeper.data.Stat;
@@ -64,20 +63,13 @@ final class AclCommands {
         @Override
         public void run(Shell shell) throws ShellException, KeeperException, InterruptedException {
             List<ACL> acl = AclText.parse(text);
-            List<String> paths = List.of(path);
-            if (isRecursive) {
-                paths = ZKUtil.listSubTreeBFS(shell.zooKeeper(), path);
-                if (paths.size() == 1 && shell.zooKeeper().exists(path, false) == null) {
-                    throw new NoNodeException(path);
-                }
-            }
-            Stat stat = new Stat();
-            for (String each : paths) {
-                stat = shell.zooKeeper().setACL(each, acl, version);
-            }
+            ZnodeTrees.AclChange change = isRecursive
+                    ? ZnodeTrees.setAcl(shell.zooKeeper(), path, acl, version)
+                    : new ZnodeTrees.AclChange(1, shell.zooKeeper().setACL(path, acl, version));
+            Stat stat = change.lastStat();
             Map<String, Object> fields = new LinkedHashMap<>();
             fields.put("set", path);
-            fields.put("znodes", paths.size());
+            fields.put("znodes", change.znodes());
             fields.put("stat", StatLines.fields(stat));
             shell.screen().printResult(withStat ? StatLines.text(shell.screen(), stat) : "", fields);
         }

@@ -1,11 +1,16 @@
 package io.matriarch.cli.shell;
 
 import io.matriarch.admin.report.Progress;
+import io.matriarch.admin.znode.ZnodeCommandException;
 import io.matriarch.backup.subtree.InvalidSubtreeException;
 import io.matriarch.backup.subtree.SubtreeException;
 import io.matriarch.backup.subtree.SubtreePlan;
+import io.matriarch.backup.transfer.ImportSettings;
+import io.matriarch.backup.transfer.ImportSettings.OnDifference;
+import io.matriarch.backup.transfer.SubtreeImport;
 import io.matriarch.storage.TextFiles;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -19,9 +24,6 @@ import picocli.CommandLine.Parameters;
 
 /** The {@code import} command: creates the znodes of a subtree file. */
 final class Import implements Verb {
-    /** Numbered names need not be sequential, so an import spends only this much on counters unless it is told to. */
-    private static final long MAX_COUNTER_STEPS = 10_000;
-
     @Option(names = "-n")
     private boolean isDryRun;
 
@@ -44,7 +46,7 @@ final class Import implements Verb {
     private @Nullable String target;
 
     @Override
-    public void run(Shell shell) throws ShellException, KeeperException, InterruptedException {
+    public void run(Shell shell) throws ShellException, ZnodeCommandException, KeeperException, InterruptedException {
         if (overwrites && keeps) {
             throw ShellException.usage("import: -o (overwrite) and -k (keep) cannot be combined");
         } else if (Files.exists(file) && !Files.isRegularFile(file)) {
@@ -53,28 +55,27 @@ final class Import implements Verb {
         } else if (target != null) {
             PathUtils.validatePath(target);
         }
+        ZooKeeper client = shell.session().standardClient();
+        ImportSettings settings = new ImportSettings(
+                file,
+                target,
+                acl == null ? null : AclText.parse(acl),
+                overwrites ? OnDifference.OVERWRITE : keeps ? OnDifference.KEEP : OnDifference.FAIL,
+                advancesAllCounters,
+                isDryRun);
         Progress progress = shell.screen().progress();
-        try (DataSpool spool = new DataSpool()) {
-            ZooKeeper client = shell.session().standardClient();
-            ImportFile source = new ImportFile(
-                    file,
-                    target,
-                    acl == null ? null : AclText.parse(acl),
-                    shell.session().bufferLimit(),
-                    spool);
-            Importer importer = new Importer(
+        try {
+            SubtreeImport.Result result = SubtreeImport.run(
+                    settings,
                     client,
                     shell.session().bufferLimit(),
-                    source,
-                    overwrites
-                            ? Importer.OnDifference.OVERWRITE
-                            : keeps ? Importer.OnDifference.KEEP : Importer.OnDifference.FAIL,
-                    progress);
-            SubtreePlan plan = importer.plan();
-            String remark = limitCounters(plan) + (isDryRun ? "" : apply(importer, plan));
+                    progress,
+                    e -> ErrorMessages.ofCommand("import", e, "").text());
             progress.clear();
-            print(shell.screen(), source.target(), plan);
-            remark.lines().map(shell.screen()::safe).forEach(shell.screen()::remark);
+            print(shell.screen(), result.target(), result.plan());
+            result.remarks().stream().map(shell.screen()::safe).forEach(shell.screen()::remark);
+        } catch (InterruptedIOException e) {
+            throw ShellException.failed("INTERRUPTED", String.valueOf(e.getMessage()));
         } catch (SubtreeException e) {
             throw ShellException.failed(e.code().name(), String.valueOf(e.getMessage()));
         } catch (InvalidSubtreeException e) {
@@ -83,31 +84,6 @@ final class Import implements Verb {
             throw ShellException.failed("FILE", "Cannot read " + file + ": " + TextFiles.describeReadError(e));
         } finally {
             progress.clear();
-        }
-    }
-
-    /** Returns a line for the user if the counters are skipped, and otherwise "". */
-    private String limitCounters(SubtreePlan plan) {
-        if (advancesAllCounters || plan.counterSteps() <= MAX_COUNTER_STEPS) {
-            return "";
-        }
-        String remark = "Sequence counters stay behind the imported names, as in "
-                + plan.counters.get(0).path() + ", so a sequential create can"
-                + " collide with one. -s advances them in " + plan.counterSteps()
-                + " steps, each of which adds about 200 bytes to the servers' logs.\n";
-        plan.counters.clear();
-        return remark;
-    }
-
-    private static String apply(Importer importer, SubtreePlan plan) throws ShellException, IOException {
-        String state = "The import is incomplete; run it again to finish."
-                + (plan.finalAcls.isEmpty() ? "" : " Until then, some znodes do not have their final ACL.");
-        try {
-            return importer.apply(plan);
-        } catch (SubtreeException e) {
-            throw ShellException.failed(e.code().name(), e.getMessage() + "\n" + state);
-        } catch (InterruptedException e) {
-            throw ShellException.failed("INTERRUPTED", "interrupted\n" + state);
         }
     }
 

@@ -1,23 +1,18 @@
 package io.matriarch.cli.shell;
 
-import io.matriarch.core.quorum.Configuration;
-import io.matriarch.core.quorum.Member;
+import io.matriarch.admin.znode.Reconfiguration;
+import io.matriarch.admin.znode.ZnodeCommandException;
 import io.matriarch.keys.internal.FileLimit;
 import io.matriarch.storage.TextFiles;
-import io.matriarch.wire.MalformedException;
-import io.matriarch.wire.ServerId;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
@@ -141,7 +136,8 @@ final class MemberCommands {
         }
 
         @Override
-        public void run(Shell shell) throws ShellException, KeeperException, InterruptedException {
+        public void run(Shell shell)
+                throws ShellException, ZnodeCommandException, KeeperException, InterruptedException {
             if (whole != null && (joining != null || leaving != null)) {
                 throw ShellException.usage("reconfig: -file and -members cannot be combined with -add or -remove");
             }
@@ -150,17 +146,8 @@ final class MemberCommands {
                         + Verbs.named("reconfig").orElseThrow().synopsis());
             }
             Stat stat = new Stat();
-            byte[] agreed;
-            try {
-                agreed = shell.zooKeeper()
-                        .reconfigure(joining, leaving, whole == null ? null : whole.members(), from(), stat);
-            } catch (KeeperException.BadArgumentsException e) {
-                List<Member> added = added();
-                if (added.stream().allMatch(Member::hasClientPort)) {
-                    throw e;
-                }
-                agreed = addWithoutClientPort(shell, added, stat);
-            }
+            byte[] agreed = new Reconfiguration(joining, leaving, whole == null ? null : whole.members(), from())
+                    .apply(shell.zooKeeper(), stat);
             String config = new String(agreed, StandardCharsets.UTF_8);
             Map<String, Object> fields = new LinkedHashMap<>();
             fields.put("config", config);
@@ -175,64 +162,6 @@ final class MemberCommands {
                 text += "\n" + StatLines.text(shell.screen(), stat);
             }
             shell.screen().printResult(text, fields);
-        }
-
-        private List<Member> added() throws ShellException {
-            List<Member> added = new ArrayList<>();
-            for (String line : items(joining)) {
-                String[] halves = line.split("=", 2);
-                try {
-                    added.add(Member.parse(idOf(halves[0]), halves[halves.length - 1].strip()));
-                } catch (MalformedException | NumberFormatException e) {
-                    throw badArguments(
-                            "'" + line + "' is invalid; expected server.ID=HOST:PORT:PORT[:ROLE][;CLIENT_PORT]");
-                }
-            }
-            return added;
-        }
-
-        /** Compat: servers accept a line without a client port only as part of a whole membership (CLIENT-15). */
-        private byte[] addWithoutClientPort(Shell shell, List<Member> added, Stat stat)
-                throws ShellException, KeeperException, InterruptedException {
-            Configuration current =
-                    Configuration.parse(new String(shell.zooKeeper().getConfig(false, stat), StandardCharsets.UTF_8));
-            if (current.groups() != null) {
-                throw badArguments("the ensemble has groups, so give all members with -members or -file");
-            }
-            boolean isPortOptional = current.members().values().stream().anyMatch(member -> !member.hasClientPort());
-            Map<ServerId, Member> next = new TreeMap<>(current.members());
-            items(leaving).forEach(id -> next.remove(idOf(id)));
-            for (Member member : added) {
-                Member before = next.put(member.sid(), member);
-                if (!member.hasClientPort() && (!isPortOptional || (before != null && before.hasClientPort()))) {
-                    throw badArguments("the line of server " + member.sid()
-                            + " needs a client port, as in HOST:2888:3888;2181. To remove or omit the port, give the lines"
-                            + " of all members with -members");
-                }
-            }
-            String lines = next.values().stream()
-                    .map(member -> "server." + member.sid() + "=" + member.text())
-                    .collect(Collectors.joining(","));
-            // The version keeps a concurrent change from being undone.
-            return shell.zooKeeper().reconfigure(null, null, lines, from() == -1 ? current.version() : from(), stat);
-        }
-
-        private static List<String> items(@Nullable String list) {
-            return list == null
-                    ? List.of()
-                    : Stream.of(list.split(",", -1))
-                            .filter(item -> !item.isBlank())
-                            .toList();
-        }
-
-        private static ServerId idOf(String key) {
-            return new ServerId(
-                    Long.parseLong(key.substring(key.lastIndexOf('.') + 1).strip()));
-        }
-
-        private static ShellException badArguments(String reason) {
-            ShellException plain = ErrorMessages.of(new KeeperException.BadArgumentsException(), CONFIG);
-            return ShellException.failed(plain.kind(), plain.text() + "; " + reason);
         }
 
         private long from() throws ShellException {

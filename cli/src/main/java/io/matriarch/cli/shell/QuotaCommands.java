@@ -1,45 +1,21 @@
 package io.matriarch.cli.shell;
 
-import java.nio.charset.StandardCharsets;
+import io.matriarch.admin.znode.QuotaStore;
+import io.matriarch.admin.znode.QuotaStore.Quota;
+import io.matriarch.admin.znode.ZnodeCommandException;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
-import org.apache.zookeeper.KeeperException.NoNodeException;
-import org.apache.zookeeper.KeeperException.NodeExistsException;
 import org.apache.zookeeper.StatsTrack;
-import org.apache.zookeeper.ZKUtil;
-import org.apache.zookeeper.ZooDefs;
-import org.apache.zookeeper.ZooKeeper;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Option;
 
-/** Shell commands for quotas. Clients store limits under /zookeeper/quota, and servers track usage there (CLIENT-14). */
+/** Shell commands for quotas. */
 final class QuotaCommands {
-    private static final String QUOTAS = "/zookeeper/quota";
-    private static final String LIMITS = "/zookeeper_limits";
-    private static final String USAGE = "/zookeeper_stats";
-
     private QuotaCommands() {}
-
-    /** Returns the quota limits of {@code path}; empty if it has none. */
-    private static Optional<StatsTrack> limits(ZooKeeper zooKeeper, String path)
-            throws KeeperException, InterruptedException {
-        return track(zooKeeper, QUOTAS + path + LIMITS);
-    }
-
-    private static Optional<StatsTrack> track(ZooKeeper zooKeeper, String at)
-            throws KeeperException, InterruptedException {
-        try {
-            return Optional.of(new StatsTrack(new String(zooKeeper.getData(at, false, null), StandardCharsets.UTF_8)));
-        } catch (NoNodeException e) {
-            return Optional.empty();
-        }
-    }
 
     static final class SetQuota extends ReadCommands.OfPath {
         @ArgGroup(multiplicity = "1")
@@ -82,111 +58,31 @@ final class QuotaCommands {
         }
 
         @Override
-        public void run(Shell shell) throws ShellException, KeeperException, InterruptedException {
+        public void run(Shell shell)
+                throws ShellException, ZnodeCommandException, KeeperException, InterruptedException {
             if (!limit.isSensible()) {
                 throw ShellException.usage("setquota: the limit must be at least 1; use delquota to remove a limit");
             }
-            ZooKeeper zooKeeper = shell.zooKeeper();
-            requireAllowed(zooKeeper);
-            StatsTrack limits = limits(zooKeeper, path).orElseGet(QuotaCommands::unlimited);
-            limit.into(limits);
-            createWithParents(zooKeeper, QUOTAS + path);
-            // Create the limits znode first. It enables tracking, and the server counts usage when the stats znode is
-            // created.
-            store(zooKeeper, QUOTAS + path + LIMITS, limits, true);
-            store(zooKeeper, QUOTAS + path + USAGE, nothingCounted(), false);
-            long counted = track(zooKeeper, QUOTAS + path + USAGE)
-                    .map(StatsTrack::getCount)
-                    .orElse(0L);
-            if (counted < 1) {
+            Quota quota = new QuotaStore(shell.zooKeeper(), path).set(limit::into);
+            boolean isCounted = quota.usage().getCount() >= 1;
+            if (!isCounted) {
                 shell.screen()
                         .remark("The quota was stored, but it has no effect because this server does not track usage.");
             }
             Map<String, Object> fields = fields();
-            fields.put("quota", limits.toString());
-            fields.put("isCounted", counted >= 1);
+            fields.put("quota", quota.limits().toString());
+            fields.put("isCounted", isCounted);
             shell.screen().printResult("", fields);
         }
-
-        private void requireAllowed(ZooKeeper zooKeeper) throws ShellException, KeeperException, InterruptedException {
-            if (path.equals("/")) {
-                throw ShellException.usage("setquota: cannot set a quota on the root");
-            }
-            if (path.equals("/zookeeper") || path.startsWith("/zookeeper/")) {
-                throw ShellException.usage("setquota: cannot set a quota on /zookeeper or its descendants");
-            }
-            if (zooKeeper.exists(path, false) == null) {
-                throw new NoNodeException(path);
-            }
-            for (int slash = path.lastIndexOf('/'); slash > 0; slash = path.lastIndexOf('/', slash - 1)) {
-                refuseOther(zooKeeper, path.substring(0, slash), "above");
-            }
-            if (zooKeeper.exists(QUOTAS + path, false) != null) {
-                for (String below : ZKUtil.listSubTreeBFS(zooKeeper, QUOTAS + path)) {
-                    if (below.endsWith(LIMITS) && !below.equals(QUOTAS + path + LIMITS)) {
-                        refuseOther(
-                                zooKeeper, below.substring(QUOTAS.length(), below.length() - LIMITS.length()), "below");
-                    }
-                }
-            }
-        }
-
-        private void refuseOther(ZooKeeper zooKeeper, String other, String where)
-                throws ShellException, KeeperException, InterruptedException {
-            if (limits(zooKeeper, other).isPresent()) {
-                throw ShellException.failed(
-                        "QUOTA_NESTED",
-                        other + ", " + where + " " + path + ", has a quota, and quotas cannot be nested: remove it"
-                                + " with delquota " + other);
-            }
-        }
-
-        private static void createWithParents(ZooKeeper zooKeeper, String path)
-                throws KeeperException, InterruptedException {
-            for (int slash = path.indexOf('/', QUOTAS.length() + 1); slash > 0; slash = path.indexOf('/', slash + 1)) {
-                createIfMissing(zooKeeper, path.substring(0, slash), null);
-            }
-            createIfMissing(zooKeeper, path, null);
-        }
-
-        private static boolean createIfMissing(ZooKeeper zooKeeper, String path, byte @Nullable [] bytes)
-                throws KeeperException, InterruptedException {
-            try {
-                zooKeeper.create(path, bytes, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-                return true;
-            } catch (NodeExistsException e) {
-                return false;
-            }
-        }
-
-        private static void store(ZooKeeper zooKeeper, String at, StatsTrack track, boolean replaces)
-                throws KeeperException, InterruptedException {
-            boolean isNew = createIfMissing(zooKeeper, at, track.getStatsBytes());
-            if (!isNew && replaces) {
-                zooKeeper.setData(at, track.getStatsBytes(), -1);
-            }
-        }
-    }
-
-    private static StatsTrack unlimited() {
-        StatsTrack track = new StatsTrack();
-        track.setCount(-1L);
-        track.setBytes(-1L);
-        return track;
-    }
-
-    private static StatsTrack nothingCounted() {
-        StatsTrack track = new StatsTrack();
-        track.setCount(0L);
-        track.setBytes(0L);
-        return track;
     }
 
     static final class ListQuota extends ReadCommands.OfPath {
         @Override
-        public void run(Shell shell) throws ShellException, KeeperException, InterruptedException {
-            StatsTrack limits = limits(shell.zooKeeper(), path).orElseThrow(() -> none(path));
-            StatsTrack usage = track(shell.zooKeeper(), QUOTAS + path + USAGE).orElseGet(QuotaCommands::nothingCounted);
+        public void run(Shell shell)
+                throws ShellException, ZnodeCommandException, KeeperException, InterruptedException {
+            Quota quota = new QuotaStore(shell.zooKeeper(), path).get();
+            StatsTrack limits = quota.limits();
+            StatsTrack usage = quota.usage();
             Map<String, Object> fields = fields();
             fields.put("limits", fields(limits));
             fields.put("usage", Map.of("count", usage.getCount(), "bytes", usage.getBytes()));
@@ -207,10 +103,6 @@ final class QuotaCommands {
         }
     }
 
-    private static ShellException none(String path) {
-        return ShellException.failed("NO_QUOTA", "quota for " + path + " does not exist.");
-    }
-
     static final class DelQuota extends ReadCommands.OfPath {
         @Option(names = "-n")
         private boolean isZnodes;
@@ -225,51 +117,28 @@ final class QuotaCommands {
         private boolean isHardBytes;
 
         @Override
-        public void run(Shell shell) throws ShellException, KeeperException, InterruptedException {
-            ZooKeeper zooKeeper = shell.zooKeeper();
-            StatsTrack limits = limits(zooKeeper, path).orElseThrow(() -> none(path));
-            boolean isPart = isZnodes || isBytes || isHardZnodes || isHardBytes;
-            if (isPart) {
-                clear(limits, isZnodes, StatsTrack::setCount);
-                clear(limits, isBytes, StatsTrack::setBytes);
-                clear(limits, isHardZnodes, StatsTrack::setCountHardLimit);
-                clear(limits, isHardBytes, StatsTrack::setByteHardLimit);
-            }
-            boolean isLeft = isPart
-                    && List.of(
-                                    limits.getCount(),
-                                    limits.getBytes(),
-                                    limits.getCountHardLimit(),
-                                    limits.getByteHardLimit())
-                            .stream()
-                            .anyMatch(value -> value > -1);
-            if (isLeft) {
-                zooKeeper.setData(QUOTAS + path + LIMITS, limits.getStatsBytes(), -1);
-            } else {
-                remove(zooKeeper);
-            }
-            shell.screen().printResult("", Map.of("path", path, "quota", isLeft ? limits.toString() : "none"));
+        public void run(Shell shell)
+                throws ShellException, ZnodeCommandException, KeeperException, InterruptedException {
+            boolean isWhole = !isZnodes && !isBytes && !isHardZnodes && !isHardBytes;
+            Optional<StatsTrack> left = new QuotaStore(shell.zooKeeper(), path).reduce(limits -> {
+                clear(limits, isWhole || isZnodes, StatsTrack::setCount);
+                clear(limits, isWhole || isBytes, StatsTrack::setBytes);
+                clear(limits, isWhole || isHardZnodes, StatsTrack::setCountHardLimit);
+                clear(limits, isWhole || isHardBytes, StatsTrack::setByteHardLimit);
+            });
+            shell.screen()
+                    .printResult(
+                            "",
+                            Map.of(
+                                    "path",
+                                    path,
+                                    "quota",
+                                    left.map(StatsTrack::toString).orElse("none")));
         }
 
         private static void clear(StatsTrack limits, boolean isMeant, BiConsumer<StatsTrack, Long> field) {
             if (isMeant) {
                 field.accept(limits, -1L);
-            }
-        }
-
-        /** Deletes the quota znodes and any ancestors that become empty. */
-        private void remove(ZooKeeper zooKeeper) throws KeeperException, InterruptedException {
-            for (String at : List.of(QUOTAS + path + LIMITS, QUOTAS + path + USAGE)) {
-                try {
-                    zooKeeper.delete(at, -1);
-                } catch (NoNodeException e) {
-                    // Already deleted.
-                }
-            }
-            String at = QUOTAS + path;
-            while (!at.equals(QUOTAS) && zooKeeper.getChildren(at, false).isEmpty()) {
-                zooKeeper.delete(at, -1);
-                at = at.substring(0, at.lastIndexOf('/'));
             }
         }
     }

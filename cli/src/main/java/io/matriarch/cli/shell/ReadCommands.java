@@ -1,12 +1,11 @@
 package io.matriarch.cli.shell;
 
-import io.matriarch.wire.ZnodePath;
+import io.matriarch.admin.znode.ZnodeTrees;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.NoNodeException;
 import org.apache.zookeeper.data.Stat;
@@ -56,7 +55,12 @@ final class ReadCommands {
         @Override
         public void run(Shell shell) throws ShellException, KeeperException, InterruptedException {
             if (isRecursive) {
-                listRecursively(shell);
+                Screen screen = shell.screen();
+                ZnodeTrees.list(
+                        shell.zooKeeper(),
+                        path,
+                        isWatching,
+                        each -> screen.printResult(screen.safe(each), Map.of("path", each)));
                 return;
             }
             Stat stat = new Stat();
@@ -70,54 +74,6 @@ final class ReadCommands {
                 text += "\n" + StatLines.text(screen, stat);
             }
             screen.printResult(text, fields);
-        }
-
-        private void listRecursively(Shell shell) throws ShellException, KeeperException, InterruptedException {
-            // A recursive list sets no watches.
-            Optional<List<String>> subtree =
-                    isWatching ? Optional.empty() : shell.zooKeeper().tryListSubtree(path);
-            if (subtree.isEmpty()) {
-                walk(shell, path);
-                return;
-            }
-            // With the separator as the lowest character, the order of paths is depth-first.
-            subtree.get().stream()
-                    .map(each -> each.replace('/', '\0'))
-                    .sorted()
-                    .forEachOrdered(key -> print(shell.screen(), key.replace('\0', '/')));
-        }
-
-        private static void print(Screen screen, String path) {
-            screen.printResult(screen.safe(path), Map.of("path", path));
-        }
-
-        /** Prints the tree depth-first while traversing it, because it can be large. Uses an explicit stack because it can be deep. */
-        private void walk(Shell shell, String root) throws ShellException, KeeperException, InterruptedException {
-            List<String> open = new ArrayList<>(List.of(root));
-            KeeperException denied = null;
-            while (!open.isEmpty()) {
-                String next = open.remove(open.size() - 1);
-                List<String> children;
-                try {
-                    children = sorted(shell.zooKeeper().getChildren(next, isWatching));
-                } catch (NoNodeException e) {
-                    if (next.equals(root)) {
-                        throw e;
-                    }
-                    // Another client deleted the znode during the traversal.
-                    continue;
-                } catch (KeeperException.NoAuthException e) {
-                    // Deviation: zkCli stops here. Another application's subtree must not hide the caller's own.
-                    denied = denied == null ? e : denied;
-                    continue;
-                }
-                print(shell.screen(), next);
-                Collections.reverse(children);
-                children.forEach(child -> open.add(ZnodePath.childOf(next, child)));
-            }
-            if (denied != null) {
-                throw denied;
-            }
         }
     }
 

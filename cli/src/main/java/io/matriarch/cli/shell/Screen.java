@@ -4,14 +4,13 @@ import io.matriarch.admin.report.Progress;
 import io.matriarch.cli.terminal.AnsiStyle;
 import io.matriarch.cli.terminal.ProgressLine;
 import io.matriarch.cli.terminal.Wrapping;
+import io.matriarch.server.json.Json;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.ObjectMapper;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Writes the shell's output as plain text, colored text, or one JSON object per line. Thread-safe. */
 final class Screen {
@@ -20,12 +19,6 @@ final class Screen {
         PLAIN,
         COLOURED,
         JSON
-    }
-
-    /** Creates the mapper on first use, because that loads 500 classes. */
-    private static final class Json {
-        static final ObjectMapper MAPPER =
-                JsonMapper.builderWithJackson2Defaults().build();
     }
 
     private final PrintWriter out;

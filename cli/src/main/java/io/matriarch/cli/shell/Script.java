@@ -2,6 +2,12 @@ package io.matriarch.cli.shell;
 
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import org.apache.commons.io.ByteOrderMark;
+import org.apache.commons.io.input.BOMInputStream;
 
 /** Runs commands from a pipe, one per line. Skips empty lines and lines that start with #. */
 final class Script {
@@ -12,6 +18,16 @@ final class Script {
     Script(Shell shell, boolean isKeepingGoing) {
         this.shell = shell;
         this.isKeepingGoing = isKeepingGoing;
+    }
+
+    /** Decodes a script as its byte order mark says, or as UTF-8. {@link LineTokenizer} rejects a line with invalid bytes. */
+    static BufferedReader reader(InputStream input) throws IOException {
+        BOMInputStream in = BOMInputStream.builder()
+                .setInputStream(input)
+                .setByteOrderMarks(ByteOrderMark.UTF_8, ByteOrderMark.UTF_16LE, ByteOrderMark.UTF_16BE)
+                .get();
+        return new BufferedReader(new InputStreamReader(
+                in, in.hasBOM() ? Charset.forName(in.getBOMCharsetName()) : StandardCharsets.UTF_8));
     }
 
     /** Executes the lines and returns the status of the first failure, or OK. */

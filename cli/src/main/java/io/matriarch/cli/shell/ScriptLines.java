@@ -11,8 +11,6 @@ import org.jspecify.annotations.Nullable;
  * no line feed. Otherwise it would cut a value short.
  */
 final class ScriptLines {
-    private static final char BYTE_ORDER_MARK = 0xfeff;
-
     private final Reader input;
     private final Queue<String> pending = new ArrayDeque<>();
     private boolean hasLineFeed;
@@ -37,17 +35,16 @@ final class ScriptLines {
         for (; c >= 0 && c != '\n'; c = input.read()) {
             text.append((char) c);
         }
-        int start = !hasLineFeed && !text.isEmpty() && text.charAt(0) == BYTE_ORDER_MARK ? 1 : 0;
         int end = text.length();
-        while (end > start && text.charAt(end - 1) == '\r') {
+        while (end > 0 && text.charAt(end - 1) == '\r') {
             end--;
         }
         isAtEnd = c < 0;
         hasLineFeed |= !isAtEnd;
         if (hasLineFeed) {
-            pending.add(text.substring(start, end));
+            pending.add(text.substring(0, end));
         } else {
-            text.substring(start, end).lines().forEach(pending::add);
+            text.substring(0, end).lines().forEach(pending::add);
         }
     }
 }

@@ -3,60 +3,28 @@ package io.matriarch.cli.shell;
 import io.matriarch.admin.batch.BatchClient;
 import io.matriarch.admin.connection.BufferLimit;
 import io.matriarch.admin.connection.ClientAccess;
-import io.matriarch.admin.connection.SessionProbe;
-import io.matriarch.admin.connection.TimeLimit;
-import io.matriarch.admin.connection.TlsMismatchException;
+import io.matriarch.admin.znode.ReplaceableSession;
+import io.matriarch.admin.znode.ReplaceableSession.ConnectOptions;
+import io.matriarch.admin.znode.ZnodeCommandException;
 import io.matriarch.wire.text.Hex;
-import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
 import org.apache.zookeeper.KeeperException;
-import org.apache.zookeeper.KeeperException.AuthFailedException;
-import org.apache.zookeeper.KeeperException.SessionClosedRequireAuthException;
 import org.apache.zookeeper.WatchedEvent;
-import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooKeeper;
-import org.apache.zookeeper.ZooKeeper.States;
-import org.apache.zookeeper.client.ConnectStringParser;
 import org.jspecify.annotations.Nullable;
 
-/** The shell's current ZooKeeper session. {@link #connect} replaces it with a new one. */
-final class Session implements AutoCloseable {
-    /** A new JVM can need this long to connect to a healthy server. */
-    private static final int SHORT_ATTEMPT_MILLIS = 1000;
-
-    /** The wait must outlast a frozen server, which uses up its whole attempt. */
-    private static final int ATTEMPTS = 3;
-
-    private static final int MIN_ATTEMPT_MILLIS = 3000;
-
+/** The shell's current ZooKeeper session. Prints its events. */
+final class Session implements AutoCloseable, ReplaceableSession.Listener {
     private final Screen screen;
-    private final ConnectOptions terms;
-    private String servers;
-    private volatile @Nullable BatchClient zooKeeper;
+    private final ReplaceableSession session;
     private @Nullable ZooKeeper borrowed;
     private volatile boolean printsWatches = true;
 
-    /**
-     * The settings for opening a session.
-     *
-     * @param timeoutMillis the session timeout
-     * @param waitMillis the connect timeout
-     * @param isPatient whether to wait for the full connect timeout even if no server is listening
-     * @param isReadOnly whether to accept a read-only server
-     * @param access the TLS settings and credentials
-     */
-    record ConnectOptions(
-            int timeoutMillis, int waitMillis, boolean isPatient, boolean isReadOnly, ClientAccess access) {}
-
     Session(Screen screen, ConnectOptions terms, String servers) {
         this.screen = screen;
-        this.terms = terms;
-        this.servers = servers;
+        this.session = new ReplaceableSession(terms, servers, this);
     }
 
     /** Wraps the caller's client for commands that need only {@link #standardClient}. The caller closes the client. */
@@ -74,11 +42,11 @@ final class Session implements AutoCloseable {
     }
 
     BufferLimit bufferLimit() throws ShellException {
-        return new BufferLimit(standardClient().getClientConfig(), servers);
+        return new BufferLimit(standardClient().getClientConfig(), servers());
     }
 
     String servers() {
-        return servers;
+        return session.servers();
     }
 
     void printWatches(boolean prints) {
@@ -91,126 +59,49 @@ final class Session implements AutoCloseable {
 
     /** Returns the client, which may currently be disconnected. */
     BatchClient zooKeeper() throws ShellException {
-        BatchClient open = zooKeeper;
-        if (open == null) {
-            throw ShellException.failed(
-                    "NOT_CONNECTED", "Not connected: run connect " + servers + " to open a session");
+        try {
+            return session.client();
+        } catch (ZnodeCommandException e) {
+            throw ShellException.of(e);
         }
-        return open;
     }
 
-    /** Returns the name of the client's state; CLOSED if there is no session. */
     String state() {
-        BatchClient open = zooKeeper;
-        return (open == null ? States.CLOSED : open.getState()).name();
+        return session.state();
     }
 
     /** Closes the current session, if any, and opens one with {@code hosts}. Blocks until it is connected. */
     void connect(String hosts) throws ShellException, InterruptedException {
-        close();
-        servers = hosts;
-        String obstacle = terms.access.loginObstacle();
-        if (obstacle != null) {
-            throw ShellException.failed("AUTHFAILED", obstacle);
-        }
-        CountDownLatch connected = new CountDownLatch(1);
-        List<InetSocketAddress> addresses = parse(hosts);
-        BatchClient opening;
         try {
-            opening = BatchClient.open(
-                    hosts,
-                    terms.timeoutMillis,
-                    Math.max(MIN_ATTEMPT_MILLIS, terms.waitMillis / ATTEMPTS),
-                    event -> happened(event, connected),
-                    terms.isReadOnly,
-                    terms.access.settings());
-        } catch (IOException e) {
-            throw ShellException.failed("CANNOT_CONNECT", "cannot open a client for " + hosts + ": " + e.getMessage());
-        }
-        terms.access.authenticate(opening);
-        zooKeeper = opening;
-        SessionProbe probe = SessionProbe.of(terms.access, addresses, TimeLimit.after(terms.waitMillis));
-        if (!probe.await(connected, terms.isPatient)) {
-            close();
-            String advice = advice(probe, addresses.size());
-            throw ShellException.failed(
-                    "CANNOT_CONNECT",
-                    "Cannot open a session with " + hosts + ":\n  " + String.join("\n  ", probe.findings()) + "\n"
-                            + advice + ".");
-        }
-        requireLogin(opening);
-    }
-
-    private String advice(SessionProbe probe, int serverCount) {
-        // ZooKeeper's client divides the session timeout among the servers.
-        int attemptMillis = terms.timeoutMillis / serverCount;
-        if (probe.hasTlsMismatch()) {
-            return TlsMismatchException.ADVICE;
-        } else if (probe.isUnreachable()) {
-            return "Check --servers host:port[,…], and that the servers are running";
-        } else if (attemptMillis < SHORT_ATTEMPT_MILLIS) {
-            return "--timeout allows only " + attemptMillis + " ms for each attempt to connect. Try --timeout 30s";
-        }
-        return "Waited " + terms.waitMillis + " ms (--wait). To check the servers, run 'matriarch ensemble status'";
-    }
-
-    /** Parses {@code host[:port][,…][/chroot]}. */
-    private static List<InetSocketAddress> parse(String hosts) throws ShellException {
-        try {
-            List<InetSocketAddress> addresses = new ConnectStringParser(hosts).getServerAddresses();
-            if (addresses.isEmpty()) {
-                throw new IllegalArgumentException("it names no server");
-            }
-            return addresses;
-        } catch (IllegalArgumentException e) {
-            throw ShellException.usage("'" + hosts + "' is not a valid server list (" + e.getMessage()
-                    + "); expected host:port[,host:port…][/chroot]");
-        }
-    }
-
-    /** Sends a request to detect rejected credentials, which the client reports only by closing the session. */
-    private void requireLogin(BatchClient opened) throws ShellException, InterruptedException {
-        if (terms.access.isAnonymous()) {
-            return;
-        }
-        try {
-            opened.exists("/", false);
-        } catch (AuthFailedException | SessionClosedRequireAuthException e) {
-            close();
-            throw ErrorMessages.of(e, "/");
+            session.connect(hosts);
+        } catch (ZnodeCommandException e) {
+            throw ShellException.of(e);
         } catch (KeeperException e) {
-            // The next command reports the error if it persists.
+            throw ErrorMessages.of(e, "/");
         }
     }
 
-    private void happened(WatchedEvent event, CountDownLatch connected) {
-        if (event.getState() == Watcher.Event.KeeperState.SyncConnected
-                || event.getState() == Watcher.Event.KeeperState.ConnectedReadOnly) {
-            connected.countDown();
-        }
-        if (event.getType() != Watcher.Event.EventType.None) {
-            watchFired(event);
-        } else if (event.getState() == Watcher.Event.KeeperState.Expired && connected.getCount() == 0) {
-            screen.printNotification(
-                    "The session expired, and its ephemeral znodes were deleted: run connect to open a new one",
-                    Map.of("session", "EXPIRED"));
-        } else if (event.getState() == Watcher.Event.KeeperState.AuthFailed && isAlive()) {
-            screen.printNotification(
-                    "SASL login with the JAAS configuration failed; continuing without SASL",
-                    Map.of("login", "FAILED"));
-        } else if (event.getState() == Watcher.Event.KeeperState.Disconnected && zooKeeper != null) {
-            // With TLS, the client can also report a disconnect while it closes the session.
-            screen.printNotification("Connection lost; reconnecting", Map.of("session", "DISCONNECTED"));
-        }
+    @Override
+    public void expired() {
+        screen.printNotification(
+                "The session expired, and its ephemeral znodes were deleted: run connect to open a new one",
+                Map.of("session", "EXPIRED"));
     }
 
-    private boolean isAlive() {
-        BatchClient open = zooKeeper;
-        return open != null && open.getState().isAlive();
+    @Override
+    public void loginFailed() {
+        screen.printNotification(
+                "SASL login with the JAAS configuration failed; continuing without SASL", Map.of("login", "FAILED"));
+    }
+
+    @Override
+    public void disconnected() {
+        screen.printNotification("Connection lost; reconnecting", Map.of("session", "DISCONNECTED"));
     }
 
     /** Prints a watch event in zkCli's format, unless {@code printwatches} is off. */
-    void watchFired(WatchedEvent event) {
+    @Override
+    public void watchFired(WatchedEvent event) {
         if (!printsWatches) {
             return;
         }
@@ -224,39 +115,12 @@ final class Session implements AutoCloseable {
                 fields);
     }
 
-    /** Returns the session id; empty if there is no session. */
     Optional<Long> id() {
-        return Optional.ofNullable(zooKeeper).map(BatchClient::getSessionId);
+        return session.id();
     }
 
-    /** Closes the session, if there is one. */
     @Override
     public void close() {
-        BatchClient open = zooKeeper;
-        zooKeeper = null;
-        if (open == null) {
-            return;
-        }
-        // A disconnected client blocks for a long time in close(). A connected one sleeps for 100 ms after the
-        // server's reply, and only its state shows that the reply has arrived.
-        boolean wasConnected = open.getState().isConnected();
-        Thread ending = new Thread(() -> end(open), "shell-ending");
-        ending.setDaemon(true);
-        ending.start();
-        try {
-            while (wasConnected && ending.isAlive() && open.getState().isAlive()) {
-                ending.join(2);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    private static void end(BatchClient open) {
-        try {
-            open.close();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        session.close();
     }
 }

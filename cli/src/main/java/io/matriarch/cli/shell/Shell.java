@@ -3,6 +3,7 @@ package io.matriarch.cli.shell;
 import io.matriarch.admin.batch.BatchClient;
 import io.matriarch.admin.connection.BufferLimit;
 import io.matriarch.admin.context.Context;
+import io.matriarch.admin.znode.ZnodeCommandException;
 import io.matriarch.cli.contact.ConnectionOptions;
 import io.matriarch.cli.option.ParserSettings;
 import io.matriarch.cli.shell.Verbs.Entry;
@@ -175,6 +176,8 @@ final class Shell {
             verb.run(this);
         } catch (ParameterException e) {
             throw ShellException.usage(entry.name() + ": " + wrong(e) + "; usage: " + entry.synopsis());
+        } catch (ZnodeCommandException e) {
+            throw ShellException.of(e);
         } catch (KeeperException e) {
             ShellException error = ErrorMessages.ofCommand(entry.name(), e, verb.subject());
             String size = ErrorMessages.isLostRead(entry.name(), e)

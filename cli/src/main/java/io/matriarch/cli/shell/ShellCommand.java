@@ -1,15 +1,13 @@
 package io.matriarch.cli.shell;
 
 import io.matriarch.admin.connection.ClientAccess;
+import io.matriarch.admin.znode.ReplaceableSession.ConnectOptions;
 import io.matriarch.cli.contact.ConnectionOptions;
 import io.matriarch.cli.option.TimeSpan;
 import io.matriarch.cli.terminal.AnsiStyle;
 import io.matriarch.cli.terminal.ColorOption;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -140,8 +138,7 @@ public final class ShellCommand implements Callable<Integer> {
         if (isInteractive) {
             return new InteractivePrompt(shell).run();
         }
-        BufferedReader lines = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-        return new Script(shell, isKeepingGoing).run(lines);
+        return new Script(shell, isKeepingGoing).run(Script.reader(System.in));
     }
 
     /** Rejects an option of the shell after the command, before the shell connects to servers that the user did not mean. */
@@ -174,8 +171,8 @@ public final class ShellCommand implements Callable<Integer> {
                 .isEmpty();
     }
 
-    private Session.ConnectOptions terms() throws ShellException {
-        return new Session.ConnectOptions(
+    private ConnectOptions terms() throws ShellException {
+        return new ConnectOptions(
                 timeoutMillis,
                 waitMillis == null ? DEFAULT_WAIT_MILLIS : waitMillis,
                 waitMillis != null,

@@ -1,5 +1,7 @@
 package io.matriarch.cli.shell;
 
+import io.matriarch.admin.znode.ZnodeCommandException;
+
 /** Thrown when a shell command fails. The message gives the problem and the fix. */
 final class ShellException extends Exception {
     private static final long serialVersionUID = 1L;
@@ -21,6 +23,11 @@ final class ShellException extends Exception {
     /** Creates the error for invalid arguments. */
     static ShellException usage(String message) {
         return new ShellException("USAGE", message, true);
+    }
+
+    static ShellException of(ZnodeCommandException e) {
+        return new ShellException(
+                e.kind().name(), String.valueOf(e.getMessage()), e.kind() == ZnodeCommandException.Kind.USAGE);
     }
 
     String kind() {

@@ -3,6 +3,8 @@ package io.matriarch.cli.shell;
 import io.matriarch.admin.batch.SubtreeDeletion;
 import io.matriarch.admin.batch.SubtreeSizes;
 import io.matriarch.admin.report.Progress;
+import io.matriarch.admin.znode.ZnodeCommandException;
+import io.matriarch.admin.znode.ZnodeTrees;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -24,22 +26,13 @@ final class SubtreeCommands {
         private int batch = 1000;
 
         @Override
-        public void run(Shell shell) throws ShellException, KeeperException, InterruptedException {
+        public void run(Shell shell)
+                throws ShellException, ZnodeCommandException, KeeperException, InterruptedException {
             if (batch < 1 || batch > MAX_BATCH) {
                 throw ShellException.usage(
                         "deleteall: the batch size must be between 1 and " + MAX_BATCH + ", not " + batch);
             }
-            if (path.equals("/")) {
-                throw ShellException.usage("deleteall: the root cannot be deleted; delete its children instead");
-            }
-            // The attempt would fail too, but only after it has deleted the isolation policy.
-            if (path.equals("/zookeeper")
-                    && shell.zooKeeper().getChildren(path, false).contains("isolation")) {
-                throw ShellException.failed(
-                        KeeperException.Code.BADARGUMENTS.name(),
-                        "Arguments are not valid : /zookeeper; it belongs to the servers, so nothing was deleted");
-            }
-            OptionalInt atomically = shell.zooKeeper().tryDeleteSubtree(path, ANY_VERSION);
+            OptionalInt atomically = ZnodeTrees.tryDelete(shell.zooKeeper(), path);
             long deleted = atomically.isPresent()
                     ? atomically.getAsInt()
                     : drain(shell.zooKeeper(), shell.screen(), path, batch);

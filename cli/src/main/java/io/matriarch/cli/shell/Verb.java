@@ -1,5 +1,6 @@
 package io.matriarch.cli.shell;
 
+import io.matriarch.admin.znode.ZnodeCommandException;
 import org.apache.zookeeper.KeeperException;
 
 /** A shell command, with picocli annotations for its options. Each invocation uses a new instance. */
@@ -9,7 +10,7 @@ interface Verb {
      *
      * @throws ShellException if the command fails with its own message
      */
-    void run(Shell shell) throws ShellException, KeeperException, InterruptedException;
+    void run(Shell shell) throws ShellException, ZnodeCommandException, KeeperException, InterruptedException;
 
     /** Returns the znode path for error messages; empty if there is none. */
     default String subject() {

@@ -8,6 +8,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
+import org.apache.commons.text.similarity.LevenshteinDistance;
 
 /** The registry of all shell commands. */
 final class Verbs {
@@ -167,26 +169,10 @@ final class Verbs {
     /** Suggests a command for a misspelled name. */
     static Optional<String> nearestTo(String name) {
         String typed = name.toLowerCase(Locale.ROOT);
+        ToIntFunction<String> distance =
+                known -> LevenshteinDistance.getDefaultInstance().apply(typed, known.toLowerCase(Locale.ROOT));
         return ALL.keySet().stream()
-                .min(Comparator.comparingInt(known -> distance(typed, known.toLowerCase(Locale.ROOT))))
-                .filter(known -> distance(typed, known.toLowerCase(Locale.ROOT)) <= Math.max(1, typed.length() / 3));
-    }
-
-    /** Returns the Levenshtein distance. */
-    private static int distance(String one, String other) {
-        int[] row = new int[other.length() + 1];
-        for (int j = 0; j <= other.length(); j++) {
-            row[j] = j;
-        }
-        for (int i = 1; i <= one.length(); i++) {
-            int diagonal = row[0];
-            row[0] = i;
-            for (int j = 1; j <= other.length(); j++) {
-                int replaced = diagonal + (one.charAt(i - 1) == other.charAt(j - 1) ? 0 : 1);
-                diagonal = row[j];
-                row[j] = Math.min(replaced, 1 + Math.min(row[j], row[j - 1]));
-            }
-        }
-        return row[other.length()];
+                .min(Comparator.comparingInt(distance))
+                .filter(known -> distance.applyAsInt(known) <= Math.max(1, typed.length() / 3));
     }
 }

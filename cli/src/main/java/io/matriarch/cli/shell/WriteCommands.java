@@ -1,5 +1,8 @@
 package io.matriarch.cli.shell;
 
+import io.matriarch.admin.connection.BufferLimit;
+import io.matriarch.admin.znode.RequestSize;
+import io.matriarch.admin.znode.ZnodeCommandException;
 import io.matriarch.backup.subtree.SavedZnode;
 import io.matriarch.cli.option.TimeSpan;
 import java.nio.charset.StandardCharsets;
@@ -7,11 +10,9 @@ import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
+import org.apache.jute.Record;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
-import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.KeeperException.NoNodeException;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
@@ -27,6 +28,26 @@ final class WriteCommands {
     private static final int ANY_VERSION = -1;
 
     private WriteCommands() {}
+
+    private interface Write<T> {
+        T send() throws KeeperException, InterruptedException;
+    }
+
+    /** Runs {@code write}, which sends {@code request}, unless it exceeds the limit of this shell. Also reports the limit of the server. */
+    private static <T> T send(BufferLimit limit, String path, Record request, Write<T> write)
+            throws ShellException, ZnodeCommandException, KeeperException, InterruptedException {
+        RequestSize.check(limit, path, request);
+        try {
+            return write.send();
+        } catch (KeeperException.ConnectionLossException e) {
+            String size = RequestSize.explainLoss(limit, request);
+            if (size == null) {
+                throw e;
+            }
+            throw ShellException.failed(
+                    e.code().name(), ErrorMessages.of(e, path).text() + "; " + size);
+        }
+    }
 
     static final class Create implements Verb {
         @Option(names = "-s")
@@ -56,14 +77,15 @@ final class WriteCommands {
         }
 
         @Override
-        public void run(Shell shell) throws ShellException, KeeperException, InterruptedException {
+        public void run(Shell shell)
+                throws ShellException, ZnodeCommandException, KeeperException, InterruptedException {
             byte[] bytes = content == null ? null : content.getBytes(StandardCharsets.UTF_8);
             List<ACL> access = acl == null ? shell.defaultAcl() : AclText.parse(acl);
             CreateMode mode = mode();
             ZooKeeper client = shell.zooKeeper();
             String created;
             try {
-                created = RequestSize.send(
+                created = send(
                         shell.session().bufferLimit(),
                         path,
                         new CreateRequest(path, bytes, access, mode.toFlag()),
@@ -140,12 +162,13 @@ final class WriteCommands {
         }
 
         @Override
-        public void run(Shell shell) throws ShellException, KeeperException, InterruptedException {
+        public void run(Shell shell)
+                throws ShellException, ZnodeCommandException, KeeperException, InterruptedException {
             byte[] bytes = isBase64 ? decoded() : content.getBytes(StandardCharsets.UTF_8);
             ZooKeeper client = shell.zooKeeper();
             Stat stat;
             try {
-                stat = RequestSize.send(
+                stat = send(
                         shell.session().bufferLimit(),
                         path,
                         new SetDataRequest(path, bytes, version),
@@ -182,22 +205,8 @@ final class WriteCommands {
     static final class Sync extends ReadCommands.OfPath {
         @Override
         public void run(Shell shell) throws ShellException, KeeperException, InterruptedException {
-            CompletableFuture<Integer> done = new CompletableFuture<>();
-            shell.zooKeeper().sync(path, (code, path, context) -> done.complete(code), null);
-            Code code = Code.get(await(done));
-            if (code != Code.OK) {
-                throw KeeperException.create(code, path);
-            }
+            shell.zooKeeper().sync(path);
             shell.screen().printResult("Sync is OK", Map.of("synced", path));
-        }
-
-        /** Waits for the result. Unlike {@code join}, this can be interrupted. */
-        private static int await(CompletableFuture<Integer> done) throws InterruptedException {
-            try {
-                return done.get();
-            } catch (ExecutionException e) {
-                throw new IllegalStateException("the sync callback never completes exceptionally", e);
-            }
         }
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.matriarch.admin.batch.BatchClient;
 import io.matriarch.admin.connection.ClientAccess;
+import io.matriarch.admin.znode.ReplaceableSession.ConnectOptions;
 import io.matriarch.cli.history.HistoryCommand;
 import io.matriarch.core.request.ZnodeConfig;
 import io.matriarch.harness.proxy.ClientProxy;
@@ -70,7 +71,7 @@ class BatchOperationsTest {
     static String run(String servers, String commands) throws Exception {
         StringWriter all = new StringWriter();
         Screen screen = new Screen(new PrintWriter(all), new PrintWriter(all), Screen.Style.JSON, false);
-        Session.ConnectOptions options = new Session.ConnectOptions(30_000, 30_000, true, false, ClientAccess.plain());
+        ConnectOptions options = new ConnectOptions(30_000, 30_000, true, false, ClientAccess.plain());
         try (Session session = new Session(screen, options, servers)) {
             session.connect(servers);
             Shell shell = new Shell(session, screen, "test");

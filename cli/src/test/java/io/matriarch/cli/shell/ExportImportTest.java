@@ -5,8 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.matriarch.admin.connection.BufferLimit;
 import io.matriarch.admin.connection.ClientAccess;
+import io.matriarch.admin.report.Progress;
+import io.matriarch.admin.znode.ReplaceableSession.ConnectOptions;
 import io.matriarch.backup.subtree.SubtreeException;
-import io.matriarch.cli.terminal.ProgressLine;
+import io.matriarch.backup.transfer.ImportSettings;
+import io.matriarch.backup.transfer.ImportSettings.OnDifference;
+import io.matriarch.backup.transfer.SubtreeImport;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.testkit.TestServer;
 import io.matriarch.testkit.junit.Matriarch;
@@ -51,8 +55,7 @@ class ExportImportTest {
         file = directory.resolve("tree.json");
         Screen screen = new Screen(new PrintWriter(said), new PrintWriter(said), Screen.Style.PLAIN, false);
         servers = server.connectString() + "/" + UUID.randomUUID();
-        session = new Session(
-                screen, new Session.ConnectOptions(30_000, 30_000, true, false, ClientAccess.plain()), servers);
+        session = new Session(screen, new ConnectOptions(30_000, 30_000, true, false, ClientAccess.plain()), servers);
         shell = new Shell(session, screen, "");
         session.connect(servers);
         ok("create /");
@@ -207,15 +210,13 @@ class ExportImportTest {
     private void importLosing(Code outcome) throws Exception {
         write("/app", READ_ONLY, "/app/a", READ_ONLY, "/app/a/b", READ_ONLY + ",\"container\":true");
         ZooKeeper client = new LosingClient(servers, outcome);
-        try (DataSpool spool = new DataSpool()) {
-            BufferLimit limit = new BufferLimit(client.getClientConfig(), servers);
-            Importer importer = new Importer(
+        try {
+            SubtreeImport.run(
+                    new ImportSettings(file, null, null, OnDifference.FAIL, false, false),
                     client,
-                    limit,
-                    new ImportFile(file, null, null, limit, spool),
-                    Importer.OnDifference.FAIL,
-                    new ProgressLine(new PrintWriter(said), false));
-            importer.apply(importer.plan());
+                    new BufferLimit(client.getClientConfig(), servers),
+                    Progress.NONE,
+                    KeeperException::toString);
         } finally {
             client.close();
         }

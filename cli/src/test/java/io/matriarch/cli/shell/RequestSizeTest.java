@@ -3,6 +3,7 @@ package io.matriarch.cli.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.admin.connection.ClientAccess;
+import io.matriarch.admin.znode.ReplaceableSession.ConnectOptions;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.testkit.TestServer;
 import io.matriarch.testkit.junit.Matriarch;
@@ -23,7 +24,7 @@ class RequestSizeTest {
 
     @Test
     void aRequestOfTheLimitIsTakenAndOneByteMoreIsRefusedHere(TestServer server) throws Exception {
-        Session.ConnectOptions terms = new Session.ConnectOptions(10_000, 20_000, true, false, ClientAccess.plain());
+        ConnectOptions terms = new ConnectOptions(10_000, 20_000, true, false, ClientAccess.plain());
         try (Session session = new Session(screen, terms, server.connectString())) {
             session.connect(server.connectString());
             Shell shell = new Shell(session, screen, "Matriarch under test");

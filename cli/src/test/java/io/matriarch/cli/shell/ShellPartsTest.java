@@ -3,6 +3,7 @@ package io.matriarch.cli.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.admin.connection.ClientAccess;
+import io.matriarch.admin.znode.ReplaceableSession.ConnectOptions;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.testkit.TestServer;
 import io.matriarch.testkit.junit.Matriarch;
@@ -49,7 +50,7 @@ class ShellPartsTest {
 
     @BeforeEach
     void connect(TestServer server) throws Exception {
-        Session.ConnectOptions terms = new Session.ConnectOptions(10_000, 20_000, true, false, ClientAccess.plain());
+        ConnectOptions terms = new ConnectOptions(10_000, 20_000, true, false, ClientAccess.plain());
         session = new Session(screen, terms, server.connectString());
         session.connect(server.connectString());
         shell = new Shell(session, screen, "Matriarch under test");

@@ -5,14 +5,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.admin.connection.ClientAccess;
+import io.matriarch.admin.znode.ReplaceableSession.ConnectOptions;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.testkit.TestServer;
 import io.matriarch.testkit.junit.Matriarch;
-import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.StringReader;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Random;
 import java.util.StringJoiner;
@@ -66,7 +67,7 @@ class ShellValuesTest {
     void connect(TestServer server) throws Exception {
         Screen screen =
                 new Screen(new PrintWriter(new StringWriter()), new PrintWriter(err), Screen.Style.PLAIN, false);
-        Session.ConnectOptions options = new Session.ConnectOptions(30_000, 30_000, true, false, ClientAccess.plain());
+        ConnectOptions options = new ConnectOptions(30_000, 30_000, true, false, ClientAccess.plain());
         session = new Session(screen, options, server.connectString());
         session.connect(server.connectString());
         shell = new Shell(session, screen, "Matriarch under test");
@@ -183,6 +184,14 @@ class ShellValuesTest {
     }
 
     @Test
+    void byteOrderMark_selectsUtf16() throws Exception {
+        byte[] script = "\ufeffset /v h\u00e9\r\n".getBytes(StandardCharsets.UTF_16LE);
+        assertThat(new Script(shell, false).run(Script.reader(new ByteArrayInputStream(script))))
+                .isZero();
+        assertThat(stored()).isEqualTo("h\u00e9");
+    }
+
+    @Test
     void flagWithAValue_isRejectedInPlaceOfData() throws Exception {
         for (String value : List.of("-e=false", "-c=", "-s=true", "-s=x", "-se=false", "-efalse")) {
             assertThat(run("create /flag " + value)).as(value).isEqualTo(Shell.USAGE);
@@ -233,7 +242,7 @@ class ShellValuesTest {
 
     private int run(String script) throws IOException {
         err.getBuffer().setLength(0);
-        return new Script(shell, false).run(new BufferedReader(new StringReader(script)));
+        return new Script(shell, false).run(Script.reader(new ByteArrayInputStream(script.getBytes(UTF_8))));
     }
 
     private String stored() throws Exception {

@@ -3,6 +3,7 @@ package io.matriarch.cli.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.admin.connection.ClientAccess;
+import io.matriarch.admin.znode.ReplaceableSession.ConnectOptions;
 import io.matriarch.junit.Smoke;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.testkit.TestEnsemble;
@@ -49,7 +50,7 @@ class TranscriptsTest {
         StringWriter errors = new StringWriter();
         Screen screen = new Screen(new PrintWriter(all), new PrintWriter(errors), Screen.Style.PLAIN, false);
         // Two of the commands look for servers where there are none, for as long as that.
-        Session.ConnectOptions terms = new Session.ConnectOptions(10_000, 5_000, true, false, ClientAccess.plain());
+        ConnectOptions terms = new ConnectOptions(10_000, 5_000, true, false, ClientAccess.plain());
         try (Session session = new Session(screen, terms, servers)) {
             session.connect(servers);
             Shell shell = new Shell(session, screen, "Matriarch under test");

@@ -1,6 +1,8 @@
-package io.matriarch.cli.shell;
+package io.matriarch.backup.transfer;
 
 import io.matriarch.admin.connection.BufferLimit;
+import io.matriarch.admin.znode.RequestSize;
+import io.matriarch.admin.znode.ZnodeCommandException;
 import io.matriarch.backup.subtree.MaskedAcls;
 import io.matriarch.backup.subtree.SavedZnode;
 import io.matriarch.backup.subtree.SourceZnode;
@@ -36,7 +38,7 @@ final class ImportFile {
      */
     ImportFile(
             Path file, @Nullable String target, @Nullable List<ACL> replacementAcl, BufferLimit limit, DataSpool spool)
-            throws IOException, ShellException {
+            throws IOException, ZnodeCommandException {
         this.replacementAcl = replacementAcl;
         try (SubtreeReader reader = SubtreeReader.open(file)) {
             this.root = reader.root();
@@ -50,7 +52,7 @@ final class ImportFile {
     }
 
     private void validate(SubtreeReader reader, String pathInFile, SavedZnode znode, BufferLimit limit)
-            throws IOException, ShellException {
+            throws IOException, ZnodeCommandException {
         String path = znode.path();
         SparseTree.Node known = tree.find(path);
         if (known != null && known.role() == SourceZnode.Role.RESTORED) {

@@ -1,4 +1,4 @@
-package io.matriarch.cli.shell;
+package io.matriarch.backup.transfer;
 
 import io.matriarch.backup.subtree.SparseTree;
 import io.matriarch.backup.subtree.SubtreeException;

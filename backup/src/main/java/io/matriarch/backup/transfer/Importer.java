@@ -1,4 +1,4 @@
-package io.matriarch.cli.shell;
+package io.matriarch.backup.transfer;
 
 import io.matriarch.admin.connection.BufferLimit;
 import io.matriarch.admin.report.Progress;
@@ -12,11 +12,13 @@ import io.matriarch.backup.subtree.SubtreeException;
 import io.matriarch.backup.subtree.SubtreePlan;
 import io.matriarch.backup.subtree.SubtreePlanner;
 import io.matriarch.backup.subtree.ZnodePaths;
+import io.matriarch.backup.transfer.ImportSettings.OnDifference;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
@@ -26,16 +28,9 @@ import org.apache.zookeeper.data.ClientInfo;
 import org.apache.zookeeper.data.Id;
 import org.jspecify.annotations.Nullable;
 
-/** Writes a subtree file with the writer of {@code restore}, through the shell's session. Unlike a restore, it refuses any obstacle. */
+/** Writes a subtree file with the writer of {@code restore}, through the caller's session. Unlike a restore, it refuses any obstacle. */
 final class Importer implements LiveTree.Session {
     private static final int MAX_EXAMPLES = 5;
-
-    /** The handling of an existing znode with other data or another ACL. */
-    enum OnDifference {
-        FAIL,
-        OVERWRITE,
-        KEEP
-    }
 
     private final ZooKeeper client;
     private final BufferLimit limit;
@@ -43,11 +38,19 @@ final class Importer implements LiveTree.Session {
     private final ImportFile file;
     private final OnDifference onDifference;
     private final Progress progress;
+    private final Function<KeeperException, String> errorText;
     private final PlanPolicy policy;
     private final InterimAcls acls = new InterimAcls(Set.of(), this::self);
     private @Nullable Id self;
 
-    Importer(ZooKeeper client, BufferLimit limit, ImportFile file, OnDifference onDifference, Progress progress) {
+    Importer(
+            ZooKeeper client,
+            BufferLimit limit,
+            ImportFile file,
+            OnDifference onDifference,
+            Progress progress,
+            Function<KeeperException, String> errorText) {
+        this.errorText = errorText;
         this.limit = limit;
         this.client = client;
         this.requests = new PipelinedRequests(client);
@@ -92,8 +95,7 @@ final class Importer implements LiveTree.Session {
         try {
             return requests.retrying(batch);
         } catch (KeeperException e) {
-            throw new SubtreeException(
-                    e.code(), ErrorMessages.ofCommand("import", e, "").text());
+            throw new SubtreeException(e.code(), errorText.apply(e));
         }
     }
 

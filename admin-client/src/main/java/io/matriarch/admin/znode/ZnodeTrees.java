@@ -1,0 +1,97 @@
+package io.matriarch.admin.znode;
+
+import io.matriarch.admin.batch.BatchClient;
+import io.matriarch.admin.znode.ZnodeCommandException.Kind;
+import io.matriarch.wire.ZnodePath;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Consumer;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.KeeperException.NoNodeException;
+import org.apache.zookeeper.ZKUtil;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.Stat;
+
+/** Operations on a znode and all its descendants. */
+public final class ZnodeTrees {
+    private ZnodeTrees() {}
+
+    /** The number of changed znodes, and the stat of the last one. */
+    public record AclChange(int znodes, Stat lastStat) {}
+
+    /** Reports all paths depth-first, with siblings in sorted order. Fails for a znode that the caller may not list, but only at the end. */
+    public static void list(BatchClient client, String root, boolean isWatching, Consumer<String> paths)
+            throws KeeperException, InterruptedException {
+        // A recursive list sets no watches.
+        Optional<List<String>> subtree = isWatching ? Optional.empty() : client.tryListSubtree(root);
+        if (subtree.isEmpty()) {
+            walk(client, root, isWatching, paths);
+            return;
+        }
+        // With the separator as the lowest character, the order of paths is depth-first.
+        subtree.get().stream()
+                .map(each -> each.replace('/', '\0'))
+                .sorted()
+                .forEachOrdered(key -> paths.accept(key.replace('\0', '/')));
+    }
+
+    /** Reports the tree while traversing it, because it can be large. Uses an explicit stack because it can be deep. */
+    private static void walk(ZooKeeper client, String root, boolean isWatching, Consumer<String> paths)
+            throws KeeperException, InterruptedException {
+        List<String> open = new ArrayList<>(List.of(root));
+        KeeperException denied = null;
+        while (!open.isEmpty()) {
+            String next = open.remove(open.size() - 1);
+            List<String> children;
+            try {
+                children = client.getChildren(next, isWatching);
+            } catch (NoNodeException e) {
+                if (next.equals(root)) {
+                    throw e;
+                }
+                // Another client deleted the znode during the traversal.
+                continue;
+            } catch (KeeperException.NoAuthException e) {
+                // Deviation: zkCli stops here. Another application's subtree must not hide the caller's own.
+                denied = denied == null ? e : denied;
+                continue;
+            }
+            paths.accept(next);
+            children.stream()
+                    .sorted(Comparator.reverseOrder())
+                    .forEachOrdered(child -> open.add(ZnodePath.childOf(next, child)));
+        }
+        if (denied != null) {
+            throw denied;
+        }
+    }
+
+    /** Replaces the ACL of each znode, parents first. Each ACL must have {@code version}, unless that is -1. */
+    public static AclChange setAcl(ZooKeeper client, String root, List<ACL> acl, int version)
+            throws KeeperException, InterruptedException {
+        List<String> paths = ZKUtil.listSubTreeBFS(client, root);
+        Stat stat = new Stat();
+        for (String path : paths) {
+            stat = client.setACL(path, acl, version);
+        }
+        return new AclChange(paths.size(), stat);
+    }
+
+    /** Deletes the subtree in one transaction, and returns the number of znodes. Returns empty if it needs a {@code SubtreeDeletion}. */
+    public static OptionalInt tryDelete(BatchClient client, String root)
+            throws ZnodeCommandException, KeeperException, InterruptedException {
+        if (root.equals("/")) {
+            throw new ZnodeCommandException(
+                    Kind.USAGE, "deleteall: the root cannot be deleted; delete its children instead");
+        }
+        // The attempt would fail too, but only after it has deleted the isolation policy.
+        if (root.equals("/zookeeper") && client.getChildren(root, false).contains("isolation")) {
+            throw ZnodeCommandException.badArguments(root, "it belongs to the servers, so nothing was deleted");
+        }
+        return client.tryDeleteSubtree(root, -1);
+    }
+}
