@@ -20,6 +20,7 @@
     </dependency>
     <!-- The harness that starts Matriarch and ZooKeeper server processes. -->
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-harness</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>commons-io</groupId><artifactId>commons-io</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><scope>test</scope></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId><scope>test</scope></dependency>
     <!-- Jackson 2, for the service discovery of the candidate library and of Curator. -->
@@ -48,6 +49,22 @@
   <build>
     <plugins>
       <plugin><groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId></plugin>
+      <!-- The class path of the scripts in src/trial. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>trial-class-path</id>
+            <phase>test-compile</phase>
+            <goals><goal>build-classpath</goal></goals>
+            <configuration>
+              <includeTypes>jar</includeTypes>
+              <outputFile>${project.build.directory}/trial.classpath</outputFile>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- A ZooKeeper server with its admin port and Prometheus provider. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

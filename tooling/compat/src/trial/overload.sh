@@ -11,5 +11,5 @@ if [ ! -d "$home/tooling/compat/target/test-classes/io/matriarch/compat/overload
 fi
 exec java -Xms1g -Xmx2g -Xmn256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 \
     -Dmatriarch.home="$home" -Dmatriarch.launcher="${MATRIARCH:-$home/bin/matriarch}" \
-    -cp "$home/tooling/compat/target/test-classes:$home/tooling/harness/target/classes:$home/wire/target/classes:$home/tooling/compat/target/apache-admin/*" \
+    -cp "$home/tooling/compat/target/test-classes:$(cat "$home/tooling/compat/target/trial.classpath")" \
     io.matriarch.compat.overload.OverloadRun "$@"

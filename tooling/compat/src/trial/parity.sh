@@ -26,5 +26,5 @@ if [ "${1:-}" = isolated ]; then
 fi
 exec java -Xms256m -Xmx1g -Xmn128m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 \
     -Dmatriarch.home="$home" -Dparity.isolated=$isolated -Dlogback.configurationFile=parity-logback.xml \
-    -cp "$home/tooling/compat/target/test-classes:$home/tooling/harness/target/classes:$home/tooling/compat/target/apache-admin/*" \
+    -cp "$home/tooling/compat/target/test-classes:$(cat "$home/tooling/compat/target/trial.classpath")" \
     io.matriarch.compat.parity.ParityRun "$@"
