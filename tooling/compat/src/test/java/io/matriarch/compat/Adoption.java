@@ -24,7 +24,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * An operator who takes running ZooKeeper servers through the steps that {@code matriarch adopt} prints, and back. The first three steps
@@ -172,7 +171,7 @@ public final class Adoption implements AutoCloseable {
                     ensemble.connectString(),
                     server.directory().toString());
             assertThat(run.exit()).as(run.text()).isZero();
-            JsonNode report = new JsonMapper().readTree(run.text());
+            JsonNode report = CommandRun.JSON.readTree(run.text());
             assertThat(report.path("release").asString()).isEqualTo("3.9.5");
             assertThat(report.path("pid").asLong()).isEqualTo(server.pid());
             assertThat(report.at("/check/database/znodes").asInt()).isGreaterThan(20);
@@ -229,10 +228,7 @@ public final class Adoption implements AutoCloseable {
 
     /** Waits for 20 further writes of each writer. */
     public static void awaitWrites(List<Writer> writers) {
-        for (Writer writer : writers) {
-            int before = writer.count();
-            await("writes to " + writer.path()).atMost(BOUND).until(() -> writer.count() >= before + 20);
-        }
+        Writer.awaitWrites(writers, 20, BOUND);
     }
 
     /** Stops the writers, and returns what the servers have lost of their znodes and sessions. */

@@ -44,8 +44,7 @@ class AdoptionMatrix {
     private static void thereAndBack(String name, UnaryOperator<EnsembleOptions> options, boolean reconfigures)
             throws Exception {
         EnsembleProcess ensemble = SERVERS.create(name, Collections.nCopies(3, Flavor.APACHE), options);
-        ensemble.startAll();
-        ensemble.awaitServing(Duration.ofMinutes(2));
+        ensemble.startAll(Duration.ofMinutes(2));
         List<Writer> writers = new ArrayList<>();
         try (Adoption adoption = new Adoption(ensemble, () -> Adoption.awaitWrites(writers))) {
             writers.add(new Writer(ensemble.connectString(), "/voters", REST));

@@ -24,8 +24,7 @@ class AdoptionTest {
     void aServerThatStandsAlone_movesThereAndBack() throws Exception {
         EnsembleProcess ensemble =
                 SERVERS.create("alone", Collections.nCopies(1, Flavor.APACHE), UnaryOperator.identity());
-        ensemble.startAll();
-        ensemble.awaitServing(Clients.SERVING_BOUND);
+        ensemble.startAll(Clients.SERVING_BOUND);
         try (Writer writer = new Writer(ensemble.connectString(), "/written", Duration.ofMillis(10));
                 Adoption adoption = new Adoption(ensemble, () -> Adoption.awaitWrites(List.of(writer)))) {
             Adoption.awaitWrites(List.of(writer));

@@ -42,12 +42,10 @@ class AuditLogAgainstApacheTest {
 
     @Test
     void sameLinesOnTheSameServers() throws Exception {
-        EnsembleProcess ensemble = SERVERS.create(
+        EnsembleProcess ensemble = SERVERS.start(
                 "audited",
                 List.of(Flavor.APACHE, Servers.underTest(), Servers.underTest()),
                 options -> options.withSetting("audit.enable", "true"));
-        ensemble.startAll();
-        ensemble.awaitServing(Clients.SERVING_BOUND);
         ServerProcess zooKeeper = ensemble.server(1);
         ServerProcess matriarch = ensemble.server(2);
         writeThrough(zooKeeper, "/t");
@@ -65,7 +63,7 @@ class AuditLogAgainstApacheTest {
     }
 
     private static void writeThrough(ServerProcess server, String root) throws Exception {
-        ZooKeeper client = Clients.connect(EnsembleProcess.connectString(List.of(server)));
+        ZooKeeper client = Clients.connect(server.connectString());
         client.create(root, DATA, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         client.create(root + "/c", DATA, Ids.OPEN_ACL_UNSAFE, CreateMode.CONTAINER);
         client.create(root + "/e-", DATA, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL_SEQUENTIAL);

@@ -160,8 +160,7 @@ class BackupFaults {
     private static EnsembleProcess start(String name, Flavor flavor, int heapMegabytes) {
         EnsembleProcess ensemble = SERVERS.create(
                 name, Collections.nCopies(3, flavor), options -> options.withHeapMegabytes(heapMegabytes));
-        ensemble.startAll();
-        ensemble.awaitServing(BOUND);
+        ensemble.startAll(BOUND);
         return ensemble;
     }
 }

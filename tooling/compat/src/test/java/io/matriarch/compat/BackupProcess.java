@@ -81,8 +81,7 @@ final class BackupProcess implements AutoCloseable {
                 Files.copy(file, data.resolve(file.getFileName()));
             }
         }
-        ensemble.startAll();
-        ensemble.awaitServing(Clients.SERVING_BOUND);
+        ensemble.startAll(Clients.SERVING_BOUND);
         ZooKeeper client = Clients.connect(ensemble.connectString());
         try {
             return client.exists(path, false).getNumChildren();

@@ -63,8 +63,7 @@ final class ClassArchives {
                 .withJvmFlag("-XX:+IgnoreUnrecognizedVMOptions")
                 .withJvmFlag("-XX:ArchiveClassesAtExit=" + ARCHIVE);
         try (EnsembleProcess ensemble = EnsembleProcess.create(options)) {
-            ensemble.startAll();
-            ensemble.awaitServing(TIMEOUT);
+            ensemble.startAll(TIMEOUT);
             ServerProcess follower = ensemble.follower();
             write(follower);
             // Writing the archive can take longer than ServerProcess.stop waits.

@@ -50,12 +50,10 @@ class ClientTlsChangesMatrix {
     void certificateIsRenewedUnderLoad(Flavor flavor) throws Exception {
         int port = FreePorts.next();
         Path key = certificates.issue("server-" + flavor, TlsSetup.LOOPBACK);
-        EnsembleProcess alone = SERVERS.create(
+        EnsembleProcess alone = SERVERS.start(
                 "renewed-" + flavor,
                 List.of(flavor),
                 options -> certificates.serving(options, port, key).withSetting("client.certReload", "true"));
-        alone.startAll();
-        alone.awaitServing(Clients.SERVING_BOUND);
         // ZooKeeper opens its secure port after the plaintext port has started to serve.
         String before = await("the secure port")
                 .atMost(BOUND)
@@ -111,8 +109,7 @@ class ClientTlsChangesMatrix {
         EnsembleProcess ensemble =
                 SERVERS.create("moved-" + flavor, List.of(flavor), options -> certificates.withKey(options, key));
         ServerProcess server = ensemble.server(1);
-        ensemble.startAll();
-        ensemble.awaitServing(Clients.SERVING_BOUND);
+        ensemble.startAll(Clients.SERVING_BOUND);
         String address = ensemble.connectString();
         try (Writer first = new Writer(address, "/first", REST)) {
             PeerSecurity.rollOut(ensemble, Map.of("client.portUnification", "true"));

@@ -60,14 +60,12 @@ class ClientTlsTest {
 
     private static List<String> script(Flavor flavor) throws Exception {
         int port = FreePorts.next();
-        EnsembleProcess alone = SERVERS.create(
+        EnsembleProcess alone = SERVERS.start(
                 flavor.name(),
                 List.of(flavor),
                 options -> certificates
                         .serving(options, port, server)
                         .withSetting("X509AuthenticationProvider.superUser", "CN=root"));
-        alone.startAll();
-        alone.awaitServing(Clients.SERVING_BOUND);
         String secure = "127.0.0.1:" + port;
         List<String> outcomes = new ArrayList<>();
         outcomes.add("owner: " + access(secure, alone.connectString()));

@@ -47,7 +47,7 @@ class ClientsThroughElectionTest {
         private volatile boolean isStopped;
 
         Stream(ServerProcess server) throws Exception {
-            client = Clients.connect(EnsembleProcess.connectString(List.of(server)), watcher);
+            client = Clients.connect(server.connectString(), watcher);
             parent = "/stream-" + server.sid();
             client.create(parent, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             thread.start();

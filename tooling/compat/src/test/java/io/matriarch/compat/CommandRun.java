@@ -3,9 +3,12 @@ package io.matriarch.compat;
 import io.matriarch.harness.ensemble.Installation;
 import io.matriarch.harness.process.ProcessCommand;
 import io.matriarch.harness.process.ProcessResult;
+import io.matriarch.server.json.Json;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.ObjectReader;
 
 /**
  * One run of {@code bin/matriarch}.
@@ -14,6 +17,9 @@ import java.util.List;
  * @param output the lines it printed, errors included
  */
 record CommandRun(int exit, List<String> output) {
+    /** Parses output that must be one JSON value and nothing else. */
+    static final ObjectReader JSON = Json.MAPPER.reader(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+
     private static final Duration BOUND = Duration.ofMinutes(2);
 
     /** Runs it to its end, without input. */

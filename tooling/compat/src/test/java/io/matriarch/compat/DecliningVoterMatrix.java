@@ -61,7 +61,7 @@ class DecliningVoterMatrix {
             await("writes").atMost(BOUND).until(() -> writer.count() > before);
             writer.stopWriting();
 
-            ZooKeeper reader = Clients.connect(EnsembleProcess.connectString(List.of(ensemble.leader())));
+            ZooKeeper reader = Clients.connect(ensemble.leader().connectString());
             try {
                 assertThat(reader.getChildren("/written", false)).containsAll(writer.acknowledgedNames());
             } finally {
@@ -77,7 +77,7 @@ class DecliningVoterMatrix {
         ServerProcess leader = ensemble.leader();
         ServerProcess behind = ensemble.server(3 - leader.sid());
         behind.kill();
-        Clients.close(Clients.connect(EnsembleProcess.connectString(List.of(leader))));
+        Clients.close(Clients.connect(leader.connectString()));
         leader.kill();
         behind.start();
         await("server 3 to lead").atMost(BOUND).until(() -> leads(ensemble.server(3)));

@@ -2,7 +2,6 @@ package io.matriarch.compat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.harness.ensemble.ServerProcess;
 import java.io.IOException;
@@ -37,7 +36,7 @@ final class DynamicMembers implements SharedDirectory.Beside {
 
     @Override
     public void written(int turn) throws Exception {
-        ZooKeeperAdmin admin = SuperUser.connect(EnsembleProcess.connectString(List.of(server)));
+        ZooKeeperAdmin admin = SuperUser.connect(server.connectString());
         try {
             int coming = FIRST_OBSERVER + turn;
             String leaving = turn == 0 ? null : String.valueOf(coming - 1);
@@ -56,7 +55,7 @@ final class DynamicMembers implements SharedDirectory.Beside {
                 .contains("dynamicConfigFile=" + dynamic)
                 .noneMatch(line -> line.startsWith("server."));
         assertThat(Files.readAllLines(dynamic)).hasSameElementsAs(members());
-        ZooKeeperAdmin admin = SuperUser.connect(EnsembleProcess.connectString(List.of(server)));
+        ZooKeeperAdmin admin = SuperUser.connect(server.connectString());
         try {
             assertThat(text(admin.getConfig(false, null)).lines())
                     .as("%s", server)

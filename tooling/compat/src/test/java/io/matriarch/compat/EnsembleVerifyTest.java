@@ -105,8 +105,7 @@ class EnsembleVerifyTest {
         ensemble.server(2).start();
         ensemble.server(3).start();
         ensemble.awaitServing(Clients.SERVING_BOUND);
-        ensemble.startAll();
-        ensemble.awaitServing(Clients.SERVING_BOUND);
+        ensemble.startAll(Clients.SERVING_BOUND);
     }
 
     private static void create(EnsembleProcess ensemble, String path) throws Exception {

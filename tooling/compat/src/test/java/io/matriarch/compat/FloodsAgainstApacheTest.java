@@ -34,9 +34,7 @@ class FloodsAgainstApacheTest {
     private static List<ServerProcess> both(String name, UnaryOperator<EnsembleOptions> options) {
         List<ServerProcess> servers = new ArrayList<>();
         for (Flavor flavor : List.of(Flavor.APACHE, Servers.underTest())) {
-            EnsembleProcess ensemble = SERVERS.create(name + "-" + servers.size(), List.of(flavor), options);
-            ensemble.startAll();
-            ensemble.awaitServing(Clients.SERVING_BOUND);
+            EnsembleProcess ensemble = SERVERS.start(name + "-" + servers.size(), List.of(flavor), options);
             servers.add(ensemble.server(1));
         }
         return servers;
@@ -74,7 +72,7 @@ class FloodsAgainstApacheTest {
                 "large",
                 options -> options.withSetting("largeRequestThreshold", "1000")
                         .withSetting("largeRequestMaxBytes", String.valueOf(LARGE_BYTES)))) {
-            ZooKeeper client = Clients.connect(EnsembleProcess.connectString(List.of(server)));
+            ZooKeeper client = Clients.connect(server.connectString());
             client.create("/large", new byte[LARGE_BYTES / 2], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             String outcome = "none";
             try {
@@ -91,11 +89,7 @@ class FloodsAgainstApacheTest {
     }
 
     private static long metric(ServerProcess server, String name) throws IOException {
-        return FourLetterWord.send(server.clientAddress(), "mntr", Clients.SERVING_BOUND)
-                .lines()
-                .filter(line -> line.startsWith(name + "\t"))
-                .mapToLong(line -> (long) Double.parseDouble(line.substring(name.length() + 1)))
-                .findFirst()
-                .orElseThrow();
+        return (long) Double.parseDouble(FourLetterWord.monitor(server.clientAddress(), Clients.SERVING_BOUND)
+                .get(name));
     }
 }

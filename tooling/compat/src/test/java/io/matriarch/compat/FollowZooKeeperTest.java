@@ -25,7 +25,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** {@code ensemble verify --for} follows ZooKeeper servers whose leaders are killed under writes, and counts what was written. */
 @Timeout(240)
@@ -65,7 +64,7 @@ class FollowZooKeeperTest {
 
             List<String> lines = verify.output().lines().toList();
             assertThat(lines.get(lines.size() - 1)).contains("\"kind\":\"result\"", "\"equal\":null");
-            JsonNode summary = new JsonMapper().readTree(lines.get(lines.size() - 2));
+            JsonNode summary = CommandRun.JSON.readTree(lines.get(lines.size() - 2));
             assertCounts(summary, created);
         }
     }
@@ -134,7 +133,7 @@ class FollowZooKeeperTest {
     }
 
     private static long countChildren(EnsembleProcess ensemble) throws Exception {
-        ZooKeeper client = Clients.connect(EnsembleProcess.connectString(List.of(ensemble.leader())));
+        ZooKeeper client = Clients.connect(ensemble.leader().connectString());
         try {
             return client.getChildren("/", false).size();
         } finally {

@@ -68,8 +68,7 @@ class KerberosMixedEnsembleMatrix {
     void electsReplicatesAndOutlivesItsLeaders(String name, List<Flavor> flavors) throws Exception {
         EnsembleProcess ensemble =
                 SERVERS.create(name.replaceAll("[^A-Za-z]+", "-"), flavors, options -> secured(options, "jaas.conf"));
-        ensemble.startAll();
-        ensemble.awaitServing(BOUND);
+        ensemble.startAll(BOUND);
         try (Writer writer = new Writer(ensemble.connectString(), "/written")) {
             for (int round = 1; round <= 2; round++) {
                 ServerProcess leader = ensemble.leader();
@@ -92,8 +91,7 @@ class KerberosMixedEnsembleMatrix {
     void verifyJoinsAZooKeeperLeaderWithKerberos() throws Exception {
         EnsembleProcess ensemble = SERVERS.create(
                 "verified", List.of(Flavor.APACHE, Flavor.APACHE), options -> secured(options, "jaas.conf"));
-        ensemble.startAll();
-        ensemble.awaitServing(BOUND);
+        ensemble.startAll(BOUND);
         Path settings = Files.writeString(
                 realm.krb5Conf().resolveSibling("client.properties"),
                 "java.security.auth.login.config=%s\njava.security.krb5.conf=%s\n"

@@ -1,7 +1,5 @@
 package io.matriarch.compat;
 
-import static io.matriarch.harness.await.Await.await;
-
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.ensemble.ServerProcess;
@@ -55,7 +53,7 @@ final class KillsInTurn {
         noteModes();
         List<Writer> writers = List.of(writer("/first"), writer("/second"));
         try {
-            awaitWrites(writers);
+            Writer.awaitWrites(writers, WRITTEN_IN_EACH_PHASE, BOUND);
             writeMuchThroughEach();
             List<ServerProcess> left = new ArrayList<>(ensemble.servers());
             while (!left.isEmpty()) {
@@ -111,8 +109,7 @@ final class KillsInTurn {
             voters.get(i).start();
         }
         ensemble.awaitServing(BOUND);
-        ensemble.startAll();
-        ensemble.awaitServing(BOUND);
+        ensemble.startAll(BOUND);
     }
 
     private Writer writer(String path) throws Exception {
@@ -123,7 +120,7 @@ final class KillsInTurn {
         victim.kill();
         kills++;
         if (isQuorumRunning()) {
-            awaitWrites(writers);
+            Writer.awaitWrites(writers, WRITTEN_IN_EACH_PHASE, BOUND);
         }
         noteModes();
         if (isDiskLost) {
@@ -131,7 +128,7 @@ final class KillsInTurn {
         }
         victim.start();
         ensemble.awaitServing(BOUND);
-        awaitWrites(writers);
+        Writer.awaitWrites(writers, WRITTEN_IN_EACH_PHASE, BOUND);
         writeMuchThroughEach();
         noteModes();
     }
@@ -163,7 +160,7 @@ final class KillsInTurn {
     /** Whoever leads, each member takes every kind of write. */
     private void writeMuchThroughEach() throws Exception {
         for (ServerProcess server : ensemble.servers()) {
-            ZooKeeper client = Clients.connect(EnsembleProcess.connectString(List.of(server)));
+            ZooKeeper client = Clients.connect(server.connectString());
             try {
                 client.create("/of-" + server.sid(), null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
                 SharedDirectory.writeMuch(client, turn++);
@@ -181,15 +178,6 @@ final class KillsInTurn {
         }
     }
 
-    private static void awaitWrites(List<Writer> writers) {
-        List<Integer> before = writers.stream().map(Writer::count).toList();
-        for (int i = 0; i < writers.size(); i++) {
-            Writer writer = writers.get(i);
-            int wanted = before.get(i) + WRITTEN_IN_EACH_PHASE;
-            await("writes to " + writer.path()).atMost(BOUND).until(() -> writer.count() >= wanted);
-        }
-    }
-
     private void judge(List<Writer> writers) throws Exception {
         List<String> paths = new ArrayList<>();
         writers.forEach(writer -> writer.acknowledgedNames().forEach(name -> paths.add(writer.path() + "/" + name)));
@@ -202,7 +190,7 @@ final class KillsInTurn {
     static SortedMap<String, List<String>> trees(EnsembleProcess ensemble) throws Exception {
         SortedMap<String, List<String>> trees = new TreeMap<>();
         for (ServerProcess server : ensemble.servers()) {
-            ZooKeeper client = Clients.connect(EnsembleProcess.connectString(List.of(server)));
+            ZooKeeper client = Clients.connect(server.connectString());
             try {
                 // What is committed must be here before it is looked at (CLIENT-22, CLIENT-R8).
                 new RecordingWatcher().drain(client);

@@ -34,9 +34,7 @@ class LeaderRequestsOnApacheTest {
 
     @Test
     void protectedJob_isPausedRunAndMoved(@TempDir Path directory) throws Exception {
-        EnsembleProcess ensemble = SERVERS.create("operated", List.of(Flavor.APACHE), options -> options);
-        ensemble.startAll();
-        ensemble.awaitServing(Clients.SERVING_BOUND);
+        EnsembleProcess ensemble = SERVERS.start("operated", List.of(Flavor.APACHE), options -> options);
         String servers = "--servers=" + ensemble.connectString();
         String auth = "--auth=digest:" + Files.writeString(directory.resolve("secret"), "ann:secret");
         try (ElectionSession session = ElectionSession.builder(ensemble.connectString())

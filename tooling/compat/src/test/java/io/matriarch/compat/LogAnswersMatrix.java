@@ -52,8 +52,7 @@ class LogAnswersMatrix {
                         .withSetting("fsync.warningthresholdms", "0")
                         .withSetting("DigestAuthenticationProvider.superDigest", SuperUser.DIGEST))) {
             ensemble = servers;
-            servers.startAll();
-            servers.awaitServing(Duration.ofMinutes(2));
+            servers.startAll(Duration.ofMinutes(2));
             both("binding to port /" + ADDRESS + ":"
                     + servers.server(1).clientAddress().getPort());
             both("LEADING - LEADER ELECTION TOOK - ");
@@ -68,7 +67,7 @@ class LogAnswersMatrix {
 
     private void expireASession() throws Exception {
         ServerProcess server = ensemble.follower();
-        ZooKeeper client = Clients.connect(EnsembleProcess.connectString(List.of(server)), 4000, event -> {});
+        ZooKeeper client = Clients.connect(server.connectString(), 4000, event -> {});
         client.create("/broker", new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
         String session = "session 0x" + Long.toHexString(client.getSessionId());
         client.getTestable().injectSessionExpiration();

@@ -42,8 +42,7 @@ final class Migration {
 
     /** The same for any two versions. Each function starts a stopped server in one of them. */
     Verdict thereAndBack(Consumer<ServerProcess> startNew, Consumer<ServerProcess> startOld) throws Exception {
-        ensemble.startAll();
-        ensemble.awaitServing(BOUND);
+        ensemble.startAll(BOUND);
         RecordingWatcher watcher = new RecordingWatcher();
         ZooKeeper watching = Clients.connect(ensemble.connectString(), watcher);
         List<Writer> writers = new ArrayList<>();
@@ -94,11 +93,11 @@ final class Migration {
         inOrder.add(leader);
         for (ServerProcess server : inOrder) {
             server.stop();
-            awaitWrites(writers);
+            Writer.awaitWrites(writers, WRITTEN_IN_EACH_STEP, BOUND);
             start.accept(server);
             ensemble.awaitServing(BOUND);
             restarts++;
-            awaitWrites(writers);
+            Writer.awaitWrites(writers, WRITTEN_IN_EACH_STEP, BOUND);
         }
     }
 
@@ -106,15 +105,6 @@ final class Migration {
     private void verifyAsAnOperatorDoes() throws Exception {
         CommandRun run = CommandRun.of("ensemble", "verify", "--full", "--servers", ensemble.connectString());
         assertThat(run.exit()).as(run.text()).isZero();
-    }
-
-    private static void awaitWrites(List<Writer> writers) {
-        for (Writer writer : writers) {
-            int before = writer.count();
-            await("writes to " + writer.path())
-                    .atMost(BOUND)
-                    .until(() -> writer.count() >= before + WRITTEN_IN_EACH_STEP);
-        }
     }
 
     private void judge(List<Writer> writers) throws Exception {

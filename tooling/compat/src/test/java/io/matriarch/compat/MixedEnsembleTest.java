@@ -60,7 +60,7 @@ class MixedEnsembleTest {
 
     private static void writeThroughEach(EnsembleProcess ensemble, String round) throws Exception {
         for (ServerProcess server : ensemble.servers()) {
-            ZooKeeper client = Clients.connect(EnsembleProcess.connectString(List.of(server)));
+            ZooKeeper client = Clients.connect(server.connectString());
             try {
                 String path = "/through-" + server.sid() + "-in-" + round;
                 client.create(
@@ -76,22 +76,12 @@ class MixedEnsembleTest {
     }
 
     private static void assertAllHoldTheSame(EnsembleProcess ensemble, Writer writer) throws Exception {
-        List<String> first = dump(ensemble.server(1));
+        List<String> first = TreeDump.synced(ensemble.server(1));
         assertThat(first).hasSizeGreaterThan(writer.count());
         for (String name : writer.acknowledgedNames()) {
             assertThat(first).anyMatch(line -> line.startsWith(writer.path() + "/" + name + " "));
         }
-        assertThat(dump(ensemble.server(2))).isEqualTo(first);
-        assertThat(dump(ensemble.server(3))).isEqualTo(first);
-    }
-
-    private static List<String> dump(ServerProcess server) throws Exception {
-        ZooKeeper client = Clients.connect(EnsembleProcess.connectString(List.of(server)));
-        try {
-            new RecordingWatcher().drain(client);
-            return TreeDump.of(client);
-        } finally {
-            Clients.close(client);
-        }
+        assertThat(TreeDump.synced(ensemble.server(2))).isEqualTo(first);
+        assertThat(TreeDump.synced(ensemble.server(3))).isEqualTo(first);
     }
 }

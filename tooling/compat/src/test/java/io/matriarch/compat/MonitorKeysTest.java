@@ -51,8 +51,7 @@ class MonitorKeysTest {
     void followersOfTheSameLeader() throws IOException {
         List<Flavor> flavors = List.of(Flavor.APACHE, Servers.underTest(), Servers.underTest());
         EnsembleProcess mixed = SERVERS.create("mixed", flavors, UnaryOperator.identity());
-        mixed.startAll();
-        mixed.awaitServing(Duration.ofMinutes(3));
+        mixed.startAll(Duration.ofMinutes(3));
         Map<String, Kind> zooKeeper = keys(mixed.server(1));
         Map<String, Kind> own = keys(mixed.server(2));
         assertThat(own).containsKeys("zk_peer_state", "zk_quorum_size", "zk_synced_observers");

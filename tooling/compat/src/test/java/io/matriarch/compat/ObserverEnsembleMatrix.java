@@ -41,10 +41,8 @@ class ObserverEnsembleMatrix {
     @MethodSource("mixtures")
     void servesThroughTheObserverAndOutlivesLeaderAndObserver(String name, List<Flavor> flavors) throws Exception {
         int last = flavors.size();
-        EnsembleProcess ensemble = SERVERS.create(
-                name.replaceAll("[^a-z]+", "-"), flavors, options -> options.withObservers(Set.of(last)));
-        ensemble.startAll();
-        ensemble.awaitServing(Clients.SERVING_BOUND);
+        EnsembleProcess ensemble =
+                SERVERS.start(name.replaceAll("[^a-z]+", "-"), flavors, options -> options.withObservers(Set.of(last)));
         ServerProcess observer = ensemble.server(last);
         try (Writer writer =
                 new Writer(EnsembleProcess.connectString(ensemble.servers().subList(0, last - 1)), "/w")) {
@@ -66,28 +64,18 @@ class ObserverEnsembleMatrix {
             writer.stopWriting();
             assertThat(writer.hasKeptSession()).isTrue();
         }
-        List<String> voters = dump(ensemble.server(1));
+        List<String> voters = TreeDump.synced(ensemble.server(1));
         assertThat(voters).anyMatch(line -> line.startsWith("/after-the-observer "));
-        assertThat(dump(observer)).isEqualTo(voters);
+        assertThat(TreeDump.synced(observer)).isEqualTo(voters);
         ensemble.close();
     }
 
     private static void writeThrough(ServerProcess server, String path) throws Exception {
-        ZooKeeper client = Clients.connect(EnsembleProcess.connectString(List.of(server)));
+        ZooKeeper client = Clients.connect(server.connectString());
         try {
             client.create(
                     path, path.getBytes(StandardCharsets.UTF_8), ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             client.setData(path, new byte[] {1}, 0);
-        } finally {
-            Clients.close(client);
-        }
-    }
-
-    private static List<String> dump(ServerProcess server) throws Exception {
-        ZooKeeper client = Clients.connect(EnsembleProcess.connectString(List.of(server)));
-        try {
-            new RecordingWatcher().drain(client);
-            return TreeDump.of(client);
         } finally {
             Clients.close(client);
         }

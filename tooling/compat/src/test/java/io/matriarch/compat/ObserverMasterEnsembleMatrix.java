@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,12 +61,11 @@ class ObserverMasterEnsembleMatrix {
                 server.useZooKeeperPasswords();
             }
         }
-        ensemble.startAll();
-        ensemble.awaitServing(BOUND);
+        ensemble.startAll(BOUND);
         List<ServerProcess> observers = ensemble.servers().subList(3, 5);
         try (Writer at4 = new Writer(EnsembleProcess.connectString(observers.subList(0, 1)), "/at-4");
                 Writer atBoth = new Writer(EnsembleProcess.connectString(observers), "/at-both")) {
-            awaitWrites(at4, atBoth);
+            Writer.awaitWrites(List.of(at4, atBoth), WRITTEN, BOUND);
             for (ServerProcess observer : observers) {
                 assertThat(masterOf(ensemble, observer).status().map(ServerStatus::mode))
                         .as("who serves %s", observer)
@@ -80,13 +78,13 @@ class ObserverMasterEnsembleMatrix {
             atBoth.stopWriting();
             assertThat(at4.hasKeptSession()).as("%s", at4.events()).isTrue();
             assertThat(atBoth.hasKeptSession()).as("%s", atBoth.events()).isTrue();
-            List<String> first = dump(ensemble.server(1));
+            List<String> first = TreeDump.synced(ensemble.server(1));
             for (String written : at4.acknowledgedNames()) {
                 assertThat(first).anyMatch(line -> line.startsWith("/at-4/" + written + " "));
             }
             assertThat(first).anyMatch(line -> line.startsWith("/at-4-here "));
             for (ServerProcess other : ensemble.servers().subList(1, 5)) {
-                assertThat(dump(other)).as("the tree of %s", other).isEqualTo(first);
+                assertThat(TreeDump.synced(other)).as("the tree of %s", other).isEqualTo(first);
             }
         }
         ensemble.close();
@@ -106,18 +104,11 @@ class ObserverMasterEnsembleMatrix {
     private static void killAndRestart(EnsembleProcess ensemble, ServerProcess victim, Writer... writers) {
         victim.kill();
         if (victim.sid() < 4) {
-            awaitWrites(writers);
+            Writer.awaitWrites(List.of(writers), WRITTEN, BOUND);
         }
         victim.start();
         ensemble.awaitServing(BOUND);
-        awaitWrites(writers);
-    }
-
-    private static void awaitWrites(Writer... writers) {
-        for (Writer writer : writers) {
-            int before = writer.count();
-            await("writes to " + writer.path()).atMost(BOUND).until(() -> writer.count() > before + WRITTEN);
-        }
+        Writer.awaitWrites(List.of(writers), WRITTEN, BOUND);
     }
 
     /** Whom the observer is connected to, as it says itself. */
@@ -132,23 +123,11 @@ class ObserverMasterEnsembleMatrix {
 
     private static Optional<Integer> masterId(ServerProcess observer) {
         try {
-            return FourLetterWord.send(observer.clientAddress(), "mntr", Duration.ofSeconds(5))
-                    .lines()
-                    .filter(line -> line.startsWith("zk_observer_master_id\t"))
-                    .map(line -> (int) Double.parseDouble(line.split("\t")[1]))
-                    .findFirst();
+            return Optional.ofNullable(FourLetterWord.monitor(observer.clientAddress(), Duration.ofSeconds(5))
+                            .get("zk_observer_master_id"))
+                    .map(id -> (int) Double.parseDouble(id));
         } catch (IOException notServing) {
             return Optional.empty();
-        }
-    }
-
-    private static List<String> dump(ServerProcess server) throws Exception {
-        ZooKeeper client = Clients.connect(EnsembleProcess.connectString(List.of(server)));
-        try {
-            new RecordingWatcher().drain(client);
-            return TreeDump.of(client);
-        } finally {
-            Clients.close(client);
         }
     }
 }

@@ -28,7 +28,6 @@ import javax.management.remote.JMXConnector;
 import javax.management.remote.JMXConnectorFactory;
 import javax.management.remote.JMXServiceURL;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.ObjectMapper;
 
 /**
  * All that a server tells operators and their tools: the commands of its admin port, {@code mntr}, the page for Prometheus and JMX.
@@ -92,7 +91,7 @@ final class OperatorView {
     private void askCommand(String port, String name) throws IOException, InterruptedException {
         types.put("command/" + name, "page");
         if (!CHANGING.contains(name)) {
-            JsonNode page = new ObjectMapper().readTree(get(port, "/commands/" + name));
+            JsonNode page = CommandRun.JSON.readTree(get(port, "/commands/" + name));
             if (!OF_MACHINE.contains(name)) {
                 add(name, page);
             }

@@ -81,8 +81,7 @@ class OperatorViewAgainstApacheTest {
                                 "org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider")
                         .withSetting("metricsProvider.httpHost", "127.0.0.1")
                         .withSetting("metricsProvider.httpPort", "0"));
-        ensemble.startAll();
-        ensemble.awaitServing(BOUND);
+        ensemble.startAll(BOUND);
         Map<String, Map<String, String>> views = new TreeMap<>();
         for (int sid = 1; sid <= count; sid++) {
             ServerProcess server = ensemble.server(sid);

@@ -46,16 +46,15 @@ class OracleEnsembleTest {
         for (ServerProcess server : pair.servers()) {
             say(server, '0');
         }
-        pair.startAll();
-        pair.awaitServing(BOUND);
+        pair.startAll(BOUND);
         write(pair.server(1), "/together");
         goesOnWithout(pair, pair.server(1), pair.server(2), "/without-2");
         goesOnWithout(pair, pair.server(2), pair.server(1), "/without-1");
-        List<String> first = dump(pair.server(1));
+        List<String> first = TreeDump.synced(pair.server(1));
         assertThat(first).anyMatch(line -> line.startsWith("/together "));
         assertThat(first).anyMatch(line -> line.startsWith("/without-2 "));
         assertThat(first).anyMatch(line -> line.startsWith("/without-1 "));
-        assertThat(dump(pair.server(2))).isEqualTo(first);
+        assertThat(TreeDump.synced(pair.server(2))).isEqualTo(first);
         pair.close();
     }
 
@@ -79,20 +78,10 @@ class OracleEnsembleTest {
     }
 
     private static void write(ServerProcess server, String path) throws Exception {
-        ZooKeeper client = Clients.connect(EnsembleProcess.connectString(List.of(server)));
+        ZooKeeper client = Clients.connect(server.connectString());
         try {
             client.create(
                     path, path.getBytes(StandardCharsets.UTF_8), ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-        } finally {
-            Clients.close(client);
-        }
-    }
-
-    private static List<String> dump(ServerProcess server) throws Exception {
-        ZooKeeper client = Clients.connect(EnsembleProcess.connectString(List.of(server)));
-        try {
-            new RecordingWatcher().drain(client);
-            return TreeDump.of(client);
         } finally {
             Clients.close(client);
         }

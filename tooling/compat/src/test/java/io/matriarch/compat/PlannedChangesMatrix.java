@@ -35,20 +35,11 @@ class PlannedChangesMatrix {
     private static List<Writer> writers(EnsembleProcess ensemble, List<ServerProcess> servers) throws Exception {
         List<Writer> writers = new ArrayList<>();
         for (ServerProcess server : servers) {
-            writers.add(new Writer(EnsembleProcess.connectString(List.of(server)), "/writer-" + server.sid()));
+            writers.add(new Writer(server.connectString(), "/writer-" + server.sid()));
         }
-        awaitWrites(writers, 50);
+        Writer.awaitWrites(writers, 50, Clients.SERVING_BOUND);
         assertThat(ensemble.servers()).hasSizeGreaterThan(2);
         return writers;
-    }
-
-    private static void awaitWrites(List<Writer> writers, int more) {
-        for (Writer writer : writers) {
-            int before = writer.count();
-            await("writes of " + writer.path())
-                    .atMost(Clients.SERVING_BOUND)
-                    .until(() -> writer.count() >= before + more);
-        }
     }
 
     private static void awaitLeader(ServerProcess server) {
@@ -77,11 +68,11 @@ class PlannedChangesMatrix {
                     "--to",
                     Integer.toString(target.sid()),
                     "--servers",
-                    EnsembleProcess.connectString(List.of(asked)));
+                    asked.connectString());
             System.out.println(run.text());
             assertThat(run.exit()).as(run.text()).isZero();
             awaitLeader(target);
-            awaitWrites(writers, 50);
+            Writer.awaitWrites(writers, 50, Clients.SERVING_BOUND);
         }
         tell("transfer", writers);
         assertThat(writers).allSatisfy(writer -> assertThat(writer.losses()).isZero());
@@ -97,7 +88,7 @@ class PlannedChangesMatrix {
                 ensemble.servers().stream().filter(server -> server != leader).toList();
         List<Writer> writers = writers(ensemble, others);
         leader.stop();
-        awaitWrites(writers, 50);
+        Writer.awaitWrites(writers, 50, Clients.SERVING_BOUND);
         tell("stop", writers);
         assertThat(writers).allSatisfy(writer -> assertThat(writer.losses()).isZero());
         assertThat(Files.readString(leader.log())).contains("asked to stop");
@@ -112,7 +103,7 @@ class PlannedChangesMatrix {
                 ensemble.servers().stream().filter(server -> server != leader).toList();
         List<Writer> writers = writers(ensemble, others);
         leader.pause();
-        awaitWrites(writers, 50);
+        Writer.awaitWrites(writers, 50, Clients.SERVING_BOUND);
         tell("pause", writers);
         leader.resume();
         assertThat(writers)
@@ -135,13 +126,8 @@ class PlannedChangesMatrix {
         assertThat(leader.flavor()).isEqualTo(Flavor.MATRIARCH);
         ServerProcess target = ensemble.server(leader.sid() == 2 ? 3 : 2);
         List<Writer> writers = writers(ensemble, List.of(apache, target));
-        CommandRun refused = CommandRun.of(
-                "ensemble",
-                "transfer-leader",
-                "--to",
-                "1",
-                "--servers",
-                EnsembleProcess.connectString(List.of(target)));
+        CommandRun refused =
+                CommandRun.of("ensemble", "transfer-leader", "--to", "1", "--servers", target.connectString());
         assertThat(refused.exit()).isEqualTo(1);
         assertThat(refused.text()).contains("server 1 cannot become the leader");
         CommandRun run = CommandRun.of(
@@ -150,11 +136,11 @@ class PlannedChangesMatrix {
                 "--to",
                 Integer.toString(target.sid()),
                 "--servers",
-                EnsembleProcess.connectString(List.of(target)));
+                target.connectString());
         System.out.println(run.text());
         assertThat(run.exit()).as(run.text()).isZero();
         awaitLeader(target);
-        awaitWrites(writers, 50);
+        Writer.awaitWrites(writers, 50, Clients.SERVING_BOUND);
         tell("mixed", writers);
         await("Apache's server follows")
                 .atMost(Duration.ofSeconds(30))

@@ -40,8 +40,7 @@ class PlantedFaultsTest {
         ensemble.server(2).start();
         ensemble.server(3).start();
         ensemble.awaitServing(Clients.SERVING_BOUND);
-        ensemble.startAll();
-        ensemble.awaitServing(Clients.SERVING_BOUND);
+        ensemble.startAll(Clients.SERVING_BOUND);
         ServerProcess victim = ensemble.server(2);
         List<String> written = List.of("/untouched", "/lost-write", "/data", "/time", "/acl");
         ZooKeeper client = Clients.connect(ensemble.connectString());

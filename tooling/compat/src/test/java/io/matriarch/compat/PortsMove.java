@@ -65,8 +65,7 @@ final class PortsMove {
             ensemble.server(3).start();
             ensemble.server(2).start();
             ensemble.awaitServing(BOUND);
-            ensemble.startAll();
-            ensemble.awaitServing(BOUND);
+            ensemble.startAll(BOUND);
             assertThat(ensemble.leader()).isSameAs(ensemble.server(3));
             String everywhere = EnsembleProcess.connectString(ensemble.servers()) + "," + newConnectString();
             writers.add(new Writer(everywhere, "/first", REST));
@@ -78,7 +77,7 @@ final class PortsMove {
                 server.kill();
                 server.start();
                 awaitServing(server);
-                awaitWrites();
+                Writer.awaitWrites(writers, WRITTEN_IN_EACH_STEP, BOUND);
             }
             judge();
         } finally {
@@ -100,7 +99,7 @@ final class PortsMove {
         for (int port : List.of(from.client, from.election, from.quorum)) {
             await(server + " has left port " + port).atMost(BOUND).until(() -> !isBound(port));
         }
-        awaitWrites();
+        Writer.awaitWrites(writers, WRITTEN_IN_EACH_STEP, BOUND);
     }
 
     /** Through whoever takes it: the leader may be on its way elsewhere, and a server that comes back not in sync yet. */
@@ -147,15 +146,6 @@ final class PortsMove {
             return socket.isConnected();
         } catch (IOException refused) {
             return false;
-        }
-    }
-
-    private void awaitWrites() {
-        for (Writer writer : writers) {
-            int before = writer.count();
-            await("writes to " + writer.path())
-                    .atMost(BOUND)
-                    .until(() -> writer.count() >= before + WRITTEN_IN_EACH_STEP);
         }
     }
 

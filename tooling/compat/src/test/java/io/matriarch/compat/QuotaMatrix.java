@@ -109,12 +109,10 @@ class QuotaMatrix {
 
     /** What comes of each write, and the usage after it. */
     private static List<String> played(Flavor flavor, boolean isEnforced) throws Exception {
-        EnsembleProcess alone = SERVERS.create(
+        EnsembleProcess alone = SERVERS.start(
                 flavor + "-" + isEnforced,
                 List.of(flavor),
                 options -> options.withSetting("enforceQuota", String.valueOf(isEnforced)));
-        alone.startAll();
-        alone.awaitServing(Clients.SERVING_BOUND);
         List<String> played = new ArrayList<>();
         ZooKeeper client = Clients.connect(alone.connectString());
         try {
@@ -186,13 +184,11 @@ class QuotaMatrix {
 
     @Test
     void inAMixedEnsembleEveryServerCountsTheSame() throws Exception {
-        EnsembleProcess ensemble = SERVERS.create(
+        EnsembleProcess ensemble = SERVERS.start(
                 "mixed", List.of(Servers.underTest(), Flavor.APACHE, Servers.underTest()), QuotaMatrix::enforcing);
-        ensemble.startAll();
-        ensemble.awaitServing(Clients.SERVING_BOUND);
         List<ZooKeeper> clients = new ArrayList<>();
         for (ServerProcess server : ensemble.servers()) {
-            clients.add(Clients.connect(EnsembleProcess.connectString(List.of(server))));
+            clients.add(Clients.connect(server.connectString()));
         }
         try {
             create("/app", 10).run(clients.get(0));

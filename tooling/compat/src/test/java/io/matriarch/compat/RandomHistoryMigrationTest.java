@@ -55,8 +55,7 @@ class RandomHistoryMigrationTest {
                         .withJvmFlag("-Dznode.container.checkIntervalMs=3600000")
                         .withJvmFlag(Flavor.APACHE, "-Dfile.encoding=" + (seed % 2 == 0 ? "US-ASCII" : "UTF-8")));
         try {
-            ensemble.startAll();
-            ensemble.awaitServing(BOUND);
+            ensemble.startAll(BOUND);
             List<String> expected = write();
             assertThat(log(ensemble.leader()))
                     .as("ZooKeeper has logged a wrong digest")
@@ -103,7 +102,7 @@ class RandomHistoryMigrationTest {
 
     /** Sends requests to the leader, and returns its tree after their session has ended. */
     private List<String> write() throws Exception {
-        ZooKeeper client = Clients.connect(EnsembleProcess.connectString(List.of(ensemble.leader())));
+        ZooKeeper client = Clients.connect(ensemble.leader().connectString());
         try {
             requests.send(client, REQUESTS);
             assertAllHave(tree(ensemble.leader())); // with the ephemeral znodes
@@ -121,7 +120,7 @@ class RandomHistoryMigrationTest {
 
     /** Every znode except the usage of quotas, which each server counts without transactions (DISK-8). */
     private static List<String> tree(ServerProcess server) throws Exception {
-        ZooKeeper client = Clients.connect(EnsembleProcess.connectString(List.of(server)));
+        ZooKeeper client = Clients.connect(server.connectString());
         try {
             new RecordingWatcher().drain(client);
             return TreeDump.withBuiltIn(client).stream()

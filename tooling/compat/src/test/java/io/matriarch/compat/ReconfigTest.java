@@ -98,7 +98,7 @@ class ReconfigTest {
         ensemble.server(1).start();
         ensemble.awaitServing(Clients.SERVING_BOUND);
         assertThat(ensemble.leader().sid()).isEqualTo(3);
-        admin = SuperUser.connect(EnsembleProcess.connectString(List.of(ensemble.server(1))));
+        admin = SuperUser.connect(ensemble.server(1).connectString());
     }
 
     private void join() throws Exception {
@@ -170,7 +170,7 @@ class ReconfigTest {
         }
         ensemble.awaitServing(Clients.SERVING_BOUND);
         for (ServerProcess server : ensemble.servers()) {
-            ZooKeeper client = Clients.connect(EnsembleProcess.connectString(List.of(server)));
+            ZooKeeper client = Clients.connect(server.connectString());
             try {
                 assertThat(text(client.getConfig(false, null)).lines())
                         .containsExactlyInAnyOrderElementsOf(before.lines().toList());

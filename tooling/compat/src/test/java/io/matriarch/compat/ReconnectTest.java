@@ -31,7 +31,7 @@ class ReconnectTest {
         EnsembleProcess ensemble = SERVERS.ensemble();
         ServerProcess home = ensemble.follower();
         RecordingWatcher watcher = new RecordingWatcher();
-        ZooKeeper away = Clients.connect(EnsembleProcess.connectString(List.of(home)), watcher);
+        ZooKeeper away = Clients.connect(home.connectString(), watcher);
         ZooKeeper author = Clients.connect(EnsembleProcess.connectString(others(ensemble, home)));
         try {
             for (String name : List.of("changed", "deleted", "parent", "quiet", "replaced")) {
@@ -89,9 +89,9 @@ class ReconnectTest {
     @Test
     void whatOneServerAcknowledgedAnotherShowsAfterSync() throws Exception {
         EnsembleProcess ensemble = SERVERS.ensemble();
-        ZooKeeper author = Clients.connect(EnsembleProcess.connectString(List.of(ensemble.follower())));
-        ZooKeeper reader = Clients.connect(EnsembleProcess.connectString(List.of(ensemble.leader())));
-        ZooKeeper other = Clients.connect(EnsembleProcess.connectString(List.of(ensemble.server(3))));
+        ZooKeeper author = Clients.connect(ensemble.follower().connectString());
+        ZooKeeper reader = Clients.connect(ensemble.leader().connectString());
+        ZooKeeper other = Clients.connect(ensemble.server(3).connectString());
         try {
             create(author, "/synced");
             for (int i = 0; i < 100; i++) {
@@ -111,11 +111,11 @@ class ReconnectTest {
     @Test
     void aSessionMovesWithItsPasswordAndTheOldConnectionLosesIt() throws Exception {
         EnsembleProcess ensemble = SERVERS.ensemble();
-        ZooKeeper first = Clients.connect(EnsembleProcess.connectString(List.of(ensemble.server(1))));
+        ZooKeeper first = Clients.connect(ensemble.server(1).connectString());
         create(first, "/moving");
         first.create("/moving/here", bytes(""), ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
         ZooKeeper second = new ZooKeeper(
-                EnsembleProcess.connectString(List.of(ensemble.server(2))),
+                ensemble.server(2).connectString(),
                 Clients.SESSION_TIMEOUT_MILLIS,
                 event -> {},
                 first.getSessionId(),

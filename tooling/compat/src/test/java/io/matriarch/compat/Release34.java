@@ -36,14 +36,12 @@ final class Release34 {
     /** The same, and starts it. */
     static EnsembleProcess start(Servers servers, String name, String algorithm, List<Flavor> flavors) {
         EnsembleProcess ensemble = create(servers, name, algorithm, flavors);
-        ensemble.startAll();
-        ensemble.awaitServing(BOUND);
+        ensemble.startAll(BOUND);
         return ensemble;
     }
 
     static void awaitWrites(Writer writer) {
-        int before = writer.count();
-        await("writes").atMost(BOUND).until(() -> writer.count() >= before + WRITTEN_IN_EACH_STEP);
+        Writer.awaitWrites(List.of(writer), WRITTEN_IN_EACH_STEP, BOUND);
     }
 
     /** Those that serve clients now. */
@@ -74,7 +72,7 @@ final class Release34 {
     }
 
     static List<String> children(ServerProcess server, String path) throws Exception {
-        ZooKeeper client = Clients.connect(EnsembleProcess.connectString(List.of(server)));
+        ZooKeeper client = Clients.connect(server.connectString());
         try {
             new RecordingWatcher().drain(client);
             return client.getChildren(path, false);
@@ -86,19 +84,9 @@ final class Release34 {
     /** All that serve have the same: data, every field of the stat, access lists. */
     static void requireSameTrees(EnsembleProcess ensemble) throws Exception {
         List<ServerProcess> serving = serving(ensemble);
-        List<String> first = tree(serving.get(0));
+        List<String> first = TreeDump.synced(serving.get(0));
         for (ServerProcess server : serving) {
-            assertThat(tree(server)).as("the tree of %s", server).isEqualTo(first);
-        }
-    }
-
-    private static List<String> tree(ServerProcess server) throws Exception {
-        ZooKeeper client = Clients.connect(EnsembleProcess.connectString(List.of(server)));
-        try {
-            new RecordingWatcher().drain(client);
-            return TreeDump.of(client);
-        } finally {
-            Clients.close(client);
+            assertThat(TreeDump.synced(server)).as("the tree of %s", server).isEqualTo(first);
         }
     }
 }

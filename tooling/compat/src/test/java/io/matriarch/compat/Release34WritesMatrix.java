@@ -65,7 +65,7 @@ class Release34WritesMatrix {
     }
 
     private static void writeThrough(ServerProcess server, String path) throws Exception {
-        String address = EnsembleProcess.connectString(List.of(server));
+        String address = server.connectString();
         ZooKeeper client = Clients.connect(address);
         try {
             Stat stat = new Stat();

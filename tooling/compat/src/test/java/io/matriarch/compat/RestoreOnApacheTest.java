@@ -110,9 +110,8 @@ class RestoreOnApacheTest {
         }
         // Server 2 stays empty, and receives a snapshot.
         Files.move(restored.resolve("version-2"), Path.of(from, "version-2"));
-        ensemble.startAll();
-        ensemble.awaitServing(Clients.SERVING_BOUND);
-        client = connect(EnsembleProcess.connectString(List.of(ensemble.server(2))));
+        ensemble.startAll(Clients.SERVING_BOUND);
+        client = connect(ensemble.server(2).connectString());
         assertThat(client.exists("/app", false)).isEqualTo(stat);
         assertThat(client.setData("/app", null, -1).getMzxid()).isGreaterThan(1L << 53);
         client.close();

@@ -131,8 +131,7 @@ class RestoredApplicationTest {
                 "application-" + isZooKeeper,
                 List.of(isZooKeeper ? Flavor.APACHE : Flavor.MATRIARCH),
                 options -> options.withSetting("forceSync", "no")));
-        ensemble.startAll();
-        ensemble.awaitServing(Clients.SERVING_BOUND);
+        ensemble.startAll(Clients.SERVING_BOUND);
         String servers = ensemble.connectString();
         CuratorFramework curator = open(CuratorFrameworkFactory.newClient(servers, new RetryOneTime(100)));
         curator.start();

@@ -60,8 +60,7 @@ final class RollOver {
         try {
             start();
             for (ServerProcess server : ensemble.servers()) {
-                writers.add(
-                        new Writer(EnsembleProcess.connectString(List.of(server)), "/through-" + server.sid(), REST));
+                writers.add(new Writer(server.connectString(), "/through-" + server.sid(), REST));
             }
             await("epochs that end").atMost(Duration.ofMinutes(3)).until(() -> acknowledged() > 2 * lastCounter);
             ensemble.awaitServing(BOUND);
@@ -84,8 +83,7 @@ final class RollOver {
         ensemble.server(3).start();
         ensemble.server(1).start();
         ensemble.awaitServing(BOUND);
-        ensemble.startAll();
-        ensemble.awaitServing(BOUND);
+        ensemble.startAll(BOUND);
         assertThat(ensemble.leader()).isSameAs(ensemble.server(3));
     }
 

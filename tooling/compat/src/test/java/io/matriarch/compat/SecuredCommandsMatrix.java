@@ -89,7 +89,7 @@ class SecuredCommandsMatrix {
         Path alice = certificates.issue("alice");
         Path users = file("server.jaas", "Server { " + MODULE + "user_ann=\"secret\"; };");
         int port = FreePorts.next();
-        server = SERVERS.create(
+        server = SERVERS.start(
                 "secured-" + isApache,
                 List.of(isApache ? Flavor.APACHE : Servers.underTest()),
                 options -> certificates
@@ -97,8 +97,6 @@ class SecuredCommandsMatrix {
                         .withSetting("authProvider.sasl", "org.apache.zookeeper.server.auth.SASLAuthenticationProvider")
                         .withJvmFlag("-Djava.security.auth.login.config=" + users)
                         .withJvmFlag("-Dzookeeper.fips-mode=false"));
-        server.startAll();
-        server.awaitServing(Clients.SERVING_BOUND);
         overTls("127.0.0.1:" + port, secured("tls", certificates, alice));
         withoutTrust("127.0.0.1:" + port, certificates, strangers, alice);
         byPassword(server.connectString());

@@ -60,8 +60,7 @@ class SecuredMixedEnsembleMatrix {
     void electsReplicatesAndOutlivesItsLeaders(
             String name, List<Flavor> flavors, UnaryOperator<EnsembleOptions> secured) throws Exception {
         EnsembleProcess ensemble = SERVERS.create(name.replaceAll("[^A-Za-z]+", "-"), flavors, secured);
-        ensemble.startAll();
-        ensemble.awaitServing(BOUND);
+        ensemble.startAll(BOUND);
         try (Writer writer = new Writer(ensemble.connectString(), "/written")) {
             writeThroughEach(ensemble, "0");
             for (int round = 1; round <= 2; round++) {
@@ -79,9 +78,9 @@ class SecuredMixedEnsembleMatrix {
             assertThat(writer.hasKeptSession()).isTrue();
             assertThat(writer.count()).isGreaterThan(40);
         }
-        List<String> first = dump(ensemble.server(1));
-        assertThat(dump(ensemble.server(2))).isEqualTo(first);
-        assertThat(dump(ensemble.server(3))).isEqualTo(first);
+        List<String> first = TreeDump.synced(ensemble.server(1));
+        assertThat(TreeDump.synced(ensemble.server(2))).isEqualTo(first);
+        assertThat(TreeDump.synced(ensemble.server(3))).isEqualTo(first);
         ensemble.close();
     }
 
@@ -91,8 +90,7 @@ class SecuredMixedEnsembleMatrix {
                 "verified",
                 List.of(Flavor.APACHE, Flavor.APACHE),
                 options -> security.withSasl(security.withTls(options)));
-        ensemble.startAll();
-        ensemble.awaitServing(BOUND);
+        ensemble.startAll(BOUND);
         CommandRun run = CommandRun.of(
                 "ensemble",
                 "verify",
@@ -124,8 +122,7 @@ class SecuredMixedEnsembleMatrix {
     void tlsIsRolledOutUnderLoad() throws Exception {
         EnsembleProcess ensemble = SERVERS.create(
                 "rolled-out", List.of(Servers.underTest(), Flavor.APACHE, Servers.underTest()), security::withStores);
-        ensemble.startAll();
-        ensemble.awaitServing(BOUND);
+        ensemble.startAll(BOUND);
         try (Writer writer = new Writer(ensemble.connectString(), "/written")) {
             PeerSecurity.rollOut(ensemble, Map.of("portUnification", "true"));
             PeerSecurity.rollOut(ensemble, Map.of("sslQuorum", "true"));
@@ -165,7 +162,7 @@ class SecuredMixedEnsembleMatrix {
 
     private static void writeThroughEach(EnsembleProcess ensemble, String round) throws Exception {
         for (ServerProcess server : ensemble.servers()) {
-            ZooKeeper client = Clients.connect(EnsembleProcess.connectString(List.of(server)));
+            ZooKeeper client = Clients.connect(server.connectString());
             try {
                 String path = "/through-" + server.sid() + "-in-" + round;
                 client.create(path, new byte[] {1}, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
@@ -173,16 +170,6 @@ class SecuredMixedEnsembleMatrix {
             } finally {
                 Clients.close(client);
             }
-        }
-    }
-
-    private static List<String> dump(ServerProcess server) throws Exception {
-        ZooKeeper client = Clients.connect(EnsembleProcess.connectString(List.of(server)));
-        try {
-            new RecordingWatcher().drain(client);
-            return TreeDump.of(client);
-        } finally {
-            Clients.close(client);
         }
     }
 }

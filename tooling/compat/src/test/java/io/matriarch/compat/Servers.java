@@ -5,14 +5,12 @@ import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
+import org.apache.commons.io.FileUtils;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -88,24 +86,27 @@ public final class Servers implements BeforeAllCallback, AfterAllCallback, TestE
 
     /** Starts further servers and waits until they serve. */
     public EnsembleProcess start(String name, List<Flavor> ofFlavors) {
-        EnsembleProcess ensemble = create(name, ofFlavors, UnaryOperator.identity());
-        ensemble.startAll();
-        ensemble.awaitServing(Clients.SERVING_BOUND);
+        return start(name, ofFlavors, UnaryOperator.identity());
+    }
+
+    /** Starts further servers with other options, and waits until they serve. */
+    public EnsembleProcess start(String name, List<Flavor> ofFlavors, UnaryOperator<EnsembleOptions> options) {
+        EnsembleProcess ensemble = create(name, ofFlavors, options);
+        ensemble.startAll(Clients.SERVING_BOUND);
         return ensemble;
     }
 
     @Override
     public void beforeAll(ExtensionContext context) throws IOException, InterruptedException {
         directory = directory.resolve(context.getRequiredTestClass().getSimpleName());
-        delete(directory);
+        FileUtils.deleteDirectory(directory.toFile());
         if (underTest() == Flavor.MATRIARCH) {
             ClassArchives.prepareMatriarch();
         }
         if (!flavors.isEmpty()) {
             EnsembleProcess ensemble = create("ensemble", flavors, UnaryOperator.identity());
             try {
-                ensemble.startAll();
-                ensemble.awaitServing(Clients.SERVING_BOUND);
+                ensemble.startAll(Clients.SERVING_BOUND);
             } catch (IllegalStateException e) {
                 // Without this, afterAll would not be called for what beforeAll left half done.
                 ensemble.close();
@@ -125,15 +126,5 @@ public final class Servers implements BeforeAllCallback, AfterAllCallback, TestE
             failure.addSuppressed(new AssertionError(ensemble.logTails()));
         }
         throw failure;
-    }
-
-    private static void delete(Path directory) throws IOException {
-        if (Files.exists(directory)) {
-            try (Stream<Path> files = Files.walk(directory)) {
-                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(file);
-                }
-            }
-        }
     }
 }

@@ -85,12 +85,10 @@ class TimeToLiveMatrix {
     }
 
     private static List<String> answers(Flavor flavor, boolean isGranted) throws Exception {
-        EnsembleProcess alone = SERVERS.create(
+        EnsembleProcess alone = SERVERS.start(
                 flavor + "-" + isGranted,
                 List.of(flavor),
                 options -> options.withSetting("extendedTypesEnabled", String.valueOf(isGranted)));
-        alone.startAll();
-        alone.awaitServing(Clients.SERVING_BOUND);
         List<String> answers = new ArrayList<>();
         try (RawSession client = RawSession.open(alone.server(1).clientAddress(), 10_000)) {
             for (Request request : requests()) {
@@ -150,13 +148,11 @@ class TimeToLiveMatrix {
 
     @Test
     void inAMixedEnsembleTheyExpireEverywhereUnderEitherLeader() throws Exception {
-        EnsembleProcess ensemble = SERVERS.create(
+        EnsembleProcess ensemble = SERVERS.start(
                 "mixed", List.of(Servers.underTest(), Flavor.APACHE, Servers.underTest()), TimeToLiveMatrix::granting);
-        ensemble.startAll();
-        ensemble.awaitServing(Clients.SERVING_BOUND);
         List<ZooKeeper> clients = new ArrayList<>();
         for (ServerProcess server : ensemble.servers()) {
-            clients.add(Clients.connect(EnsembleProcess.connectString(List.of(server))));
+            clients.add(Clients.connect(server.connectString()));
         }
         try {
             for (int round = 0; round < 3; round++) {

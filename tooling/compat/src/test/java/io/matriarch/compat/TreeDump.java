@@ -1,5 +1,6 @@
 package io.matriarch.compat;
 
+import io.matriarch.harness.ensemble.ServerProcess;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -30,6 +31,22 @@ public final class TreeDump {
     /** The tree that this client's server has, without the built-in znodes under /zookeeper. */
     public static List<String> of(ZooKeeper client) throws KeeperException, InterruptedException {
         return dump(client, BUILT_IN);
+    }
+
+    /** Returns the tree of this server after it has caught up with the leader, without the built-in znodes. */
+    public static List<String> synced(ServerProcess server) throws KeeperException, InterruptedException {
+        return synced(server.connectString());
+    }
+
+    /** Returns the tree of one of these servers after it has caught up with the leader, without the built-in znodes. */
+    static List<String> synced(String servers) throws KeeperException, InterruptedException {
+        ZooKeeper client = Clients.connect(servers);
+        try {
+            new RecordingWatcher().drain(client);
+            return of(client);
+        } finally {
+            Clients.close(client);
+        }
     }
 
     /** The tree that this client's server has, without the configuration. */

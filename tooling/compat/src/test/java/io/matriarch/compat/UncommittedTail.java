@@ -1,6 +1,5 @@
 package io.matriarch.compat;
 
-import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.ensemble.ServerProcess;
 import java.io.IOException;
@@ -64,7 +63,7 @@ final class UncommittedTail {
     private static void writeAlone(ServerProcess server, int part) throws Exception {
         server.startAs(Flavor.APACHE);
         server.awaitServing(Clients.SERVING_BOUND);
-        ZooKeeper client = Clients.connect(EnsembleProcess.connectString(List.of(server)));
+        ZooKeeper client = Clients.connect(server.connectString());
         try {
             for (int i = 0; i < LENGTH; i++) {
                 client.create(

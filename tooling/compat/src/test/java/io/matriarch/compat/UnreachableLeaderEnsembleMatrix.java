@@ -83,7 +83,7 @@ class UnreachableLeaderEnsembleMatrix {
 
     private static void writeThroughEach(List<ServerProcess> servers) throws Exception {
         for (ServerProcess server : servers) {
-            ZooKeeper client = Clients.connect(EnsembleProcess.connectString(List.of(server)));
+            ZooKeeper client = Clients.connect(server.connectString());
             try {
                 client.create("/by-" + server.sid(), null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             } finally {

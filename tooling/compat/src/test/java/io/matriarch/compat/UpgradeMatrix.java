@@ -125,7 +125,8 @@ class UpgradeMatrix {
             succeed(old, "shell", "--servers", source.connectString(), "export", "/", file);
             restart(target, Installation.launcher());
             succeed(Installation.launcher(), "shell", "--servers", target.connectString(), "import", "-o", file);
-            assertThat(withoutStats(tree(target.connectString()))).containsExactlyElementsOf(withoutStats(expected));
+            assertThat(withoutStats(TreeDump.synced(target.connectString())))
+                    .containsExactlyElementsOf(withoutStats(expected));
         }
     }
 
@@ -138,7 +139,7 @@ class UpgradeMatrix {
                 List<String> expected = write(ensemble.connectString());
                 restart(ensemble, Installation.launcher());
                 for (ServerProcess server : ensemble.servers()) {
-                    assertThat(tree(EnsembleProcess.connectString(List.of(server))))
+                    assertThat(TreeDump.synced(server))
                             .as("the tree of %s", server)
                             .containsExactlyElementsOf(expected);
                 }
@@ -167,7 +168,7 @@ class UpgradeMatrix {
                     "--no-wait",
                     "--yes");
             restart(ensemble, launcher);
-            return tree(ensemble.connectString());
+            return TreeDump.synced(ensemble.connectString());
         }
     }
 
@@ -202,8 +203,7 @@ class UpgradeMatrix {
     private void restart(EnsembleProcess ensemble, Path launcher) {
         ensemble.servers().forEach(ServerProcess::kill);
         install(launcher);
-        ensemble.startAll();
-        ensemble.awaitServing(BOUND);
+        ensemble.startAll(BOUND);
         ensemble.servers().forEach(server -> assertRuns(server, launcher));
     }
 
@@ -223,19 +223,9 @@ class UpgradeMatrix {
         } finally {
             Clients.close(client);
         }
-        List<String> tree = tree(servers);
+        List<String> tree = TreeDump.synced(servers);
         assertThat(tree).hasSizeGreaterThan(1);
         return tree;
-    }
-
-    private static List<String> tree(String servers) throws Exception {
-        ZooKeeper client = Clients.connect(servers);
-        try {
-            new RecordingWatcher().drain(client);
-            return TreeDump.of(client);
-        } finally {
-            Clients.close(client);
-        }
     }
 
     private static List<String> withoutStats(List<String> tree) {

@@ -79,6 +79,14 @@ public final class Writer implements AutoCloseable {
         return acknowledged.size();
     }
 
+    /** Waits until each writer in turn has {@code more} further acknowledged writes. The bound applies to each writer. */
+    static void awaitWrites(List<Writer> writers, int more, Duration bound) {
+        for (Writer writer : writers) {
+            int before = writer.count();
+            await("writes to " + writer.path()).atMost(bound).until(() -> writer.count() >= before + more);
+        }
+    }
+
     /** The names of the znodes whose creation was acknowledged. */
     public List<String> acknowledgedNames() {
         return acknowledged.stream().map(Writer::name).toList();

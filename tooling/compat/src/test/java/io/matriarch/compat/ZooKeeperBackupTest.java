@@ -36,8 +36,7 @@ class ZooKeeperBackupTest {
     void follow_holdsEveryWriteAcrossALeaderChangeAndAKill(@TempDir Path directory) throws Exception {
         EnsembleProcess ensemble =
                 SERVERS.create("apache", List.of(Flavor.APACHE, Flavor.APACHE), UnaryOperator.identity());
-        ensemble.startAll();
-        ensemble.awaitServing(Clients.SERVING_BOUND);
+        ensemble.startAll(Clients.SERVING_BOUND);
         Path root = directory.resolve("backup");
         String[] options = {"--servers", ensemble.connectString(), "--snapshot-every", "2s"};
         try (Writer writer = new Writer(ensemble.connectString(), "/writer")) {

@@ -72,8 +72,7 @@ final class TestedProduct implements AutoCloseable {
     /** Starts a standalone server, and waits until it serves. */
     EnsembleProcess start(String purpose, UnaryOperator<EnsembleOptions> settings) throws IOException {
         EnsembleProcess standalone = create(purpose, 1, settings);
-        standalone.startAll();
-        standalone.awaitServing(Clients.SERVING_BOUND);
+        standalone.startAll(Clients.SERVING_BOUND);
         return standalone;
     }
 

@@ -78,8 +78,7 @@ class MixedCandidatesMatrix {
                 Collections.nCopies(flavor == Flavor.APACHE ? 1 : 3, flavor),
                 options -> options.withSetting("tickTime", "500"));
         ENSEMBLES.put(flavor, made);
-        made.startAll();
-        made.awaitServing(BOUND);
+        made.startAll(BOUND);
         return made;
     }
 

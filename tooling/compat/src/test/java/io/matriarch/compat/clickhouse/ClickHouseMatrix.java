@@ -3,7 +3,6 @@ package io.matriarch.compat.clickhouse;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.matriarch.compat.Clients;
 import io.matriarch.compat.Servers;
 import io.matriarch.compat.TreeDump;
 import io.matriarch.compat.clickhouse.EmbeddedClickHouse.Outcome;
@@ -23,7 +22,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
-import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -71,10 +69,9 @@ class ClickHouseMatrix {
                 name,
                 Collections.nCopies(size, Flavor.MATRIARCH),
                 options -> options.withSetting("matriarch.keeper.enabled", "true"));
-        ensemble.startAll();
-        ensemble.awaitServing(BOUND);
+        ensemble.startAll(BOUND);
         for (ServerProcess server : ensemble.servers()) {
-            tree(server); // the sync follows the leader's list of members with the setting
+            TreeDump.synced(server); // the sync follows the leader's list of members with the setting
             assertThat(FourLetterWord.send(server.clientAddress(), "ftfl", BOUND))
                     .contains("multi_read\t1");
         }
@@ -107,12 +104,12 @@ class ClickHouseMatrix {
                     .containsKeys("4 /keeper/feature_flags", "22/3", "22/4", "14/502", "503")
                     .doesNotContainKey("resumed session");
 
-            List<String> tree = tree(ensemble.leader());
+            List<String> tree = TreeDump.synced(ensemble.leader());
             ensemble.servers().forEach(ServerProcess::stop);
             ensemble.servers().forEach(server -> server.startAs(Flavor.APACHE));
             ensemble.awaitServing(BOUND);
             for (ServerProcess server : ensemble.servers()) {
-                assertThat(tree(server)).as("%s", server).isEqualTo(tree);
+                assertThat(TreeDump.synced(server)).as("%s", server).isEqualTo(tree);
             }
             insert(clickHouse);
             assertRows(clickHouse);
@@ -128,8 +125,7 @@ class ClickHouseMatrix {
     void serversAreReplacedOneByOne_andBack() throws Exception {
         try (EnsembleProcess ensemble =
                 SERVERS.create("rolling", Collections.nCopies(3, Flavor.APACHE), options -> options)) {
-            ensemble.startAll();
-            ensemble.awaitServing(BOUND);
+            ensemble.startAll(BOUND);
             List<String> addresses = List.of(ensemble.connectString().split(",", -1));
             try (EmbeddedClickHouse clickHouse = new EmbeddedClickHouse(directory, addresses, "")) {
                 clickHouse.query(DATABASE);
@@ -249,17 +245,6 @@ class ClickHouseMatrix {
         clickHouse.query("CREATE TABLE " + table + " (k UInt32) ENGINE=ReplicatedMergeTree('/tables/" + name
                 + "', 'r1') ORDER BY k");
         clickHouse.query("DROP TABLE " + table + " SYNC");
-    }
-
-    /** Returns the tree of one server, after it has caught up with the leader. */
-    private static List<String> tree(ServerProcess server) throws Exception {
-        ZooKeeper client = Clients.connect(EnsembleProcess.connectString(List.of(server)));
-        try {
-            client.sync("/");
-            return TreeDump.of(client);
-        } finally {
-            Clients.close(client);
-        }
     }
 
     @Test

@@ -3,7 +3,6 @@ package io.matriarch.compat.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.candidate.Candidacy;
-import io.matriarch.compat.Clients;
 import io.matriarch.compat.Servers;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.FreePorts;
@@ -68,12 +67,10 @@ class ClientReleasesMatrix {
     static void startServer(@TempDir Path directory) throws IOException {
         TlsSetup tls = new TlsSetup(directory);
         int tlsPort = FreePorts.next();
-        EnsembleProcess ensemble = SERVERS.create(
+        EnsembleProcess ensemble = SERVERS.start(
                 "server",
                 List.of(Servers.underTest()),
                 options -> tls.serving(options, tlsPort, tls.issue("server", TlsSetup.LOOPBACK)));
-        ensemble.startAll();
-        ensemble.awaitServing(Clients.SERVING_BOUND);
         ports = List.of(String.valueOf(ensemble.server(1).clientAddress().getPort()), String.valueOf(tlsPort));
         jvmOptions = List.of(
                 "-XX:TieredStopAtLevel=1",

@@ -138,8 +138,7 @@ class ClockFaults {
         for (ServerProcess server : ensemble.servers()) {
             RecordingWatcher watcher = new RecordingWatcher();
             watchers.add(watcher);
-            clients.add(
-                    Clients.connect(EnsembleProcess.connectString(List.of(server)), PATIENT_SESSION_MILLIS, watcher));
+            clients.add(Clients.connect(server.connectString(), PATIENT_SESSION_MILLIS, watcher));
         }
         createWithTtl("/long", LONG_MILLIS);
     }

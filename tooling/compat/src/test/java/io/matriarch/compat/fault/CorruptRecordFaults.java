@@ -89,8 +89,7 @@ class CorruptRecordFaults {
 
     /** Leaves four creates as the last records of every log. */
     private static List<DataDirectory> fill(EnsembleProcess ensemble) throws Exception {
-        ensemble.startAll();
-        ensemble.awaitServing(Addresses.START_BOUND);
+        ensemble.startAll(Addresses.START_BOUND);
         ZooKeeper zk = Clients.connect(ensemble.connectString());
         for (int record = 0; record < RECORDS; record++) {
             zk.create("/r" + record, new byte[20], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
@@ -139,7 +138,7 @@ class CorruptRecordFaults {
             return Outcome.UNAVAILABLE;
         }
         for (ServerProcess server : ensemble.running()) {
-            ZooKeeper zk = Clients.connect(EnsembleProcess.connectString(List.of(server)));
+            ZooKeeper zk = Clients.connect(server.connectString());
             try {
                 if (!zk.getChildren("/", false).containsAll(List.of("r0", "r1", "r2", "r3"))) {
                     return Outcome.LOST_DATA;

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.io.FileUtils;
 
 /** The files of a server that does not run, as they are now, to be damaged and put back (DISK-1 and DISK-2). */
 final class DataDirectory {
@@ -57,13 +58,7 @@ final class DataDirectory {
 
     /** Puts all back as it was. */
     void restore() throws IOException {
-        try (Stream<Path> now = Files.walk(version2)) {
-            for (Path file : now.sorted(Comparator.reverseOrder())
-                    .filter(each -> !each.equals(version2))
-                    .toList()) {
-                Files.delete(file);
-            }
-        }
+        FileUtils.cleanDirectory(version2.toFile());
         for (Map.Entry<String, byte[]> file : files.entrySet()) {
             Files.write(version2.resolve(file.getKey()), file.getValue());
         }

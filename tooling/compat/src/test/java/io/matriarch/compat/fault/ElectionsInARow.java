@@ -9,11 +9,10 @@ import io.matriarch.testkit.TestEnsemble;
 import io.matriarch.testkit.TestServer;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import org.apache.zookeeper.KeeperException;
-import org.apache.zookeeper.ZKUtil;
 import org.apache.zookeeper.ZooKeeper;
 
 /**
@@ -27,7 +26,6 @@ final class ElectionsInARow {
     private static final int CLIENTS = 3;
     private static final int REPLIES_BETWEEN = 10;
     private static final int SNAP_COUNT = 5_000;
-    private static final int DELETES_AT_ONCE = 100;
     private static final int TICK_MILLIS = 100;
     private static final int INIT_TICKS = 50;
     private static final int SYNC_TICKS = 20;
@@ -144,14 +142,7 @@ final class ElectionsInARow {
     private void remove(String parent) throws Exception {
         ZooKeeper zk = Clients.connect(ensemble.connectString());
         try {
-            while (zk.exists(parent, false) != null) {
-                try {
-                    ZKUtil.deleteRecursive(zk, parent, DELETES_AT_ONCE);
-                } catch (KeeperException.NoNodeException endedMeanwhile) {
-                    // A session that clients left ended, and its ephemeral znode with it.
-                    assertThat(endedMeanwhile.getPath()).startsWith(parent);
-                }
-            }
+            FaultSeries.deleteSubtree(zk, parent);
         } finally {
             Clients.close(zk);
         }
@@ -173,11 +164,7 @@ final class ElectionsInARow {
     }
 
     private static String times(List<Long> micros) {
-        List<Long> sorted = micros.stream().sorted().toList();
-        return String.format(
-                Locale.ROOT,
-                "%.1f ms (median; worst %.1f)",
-                sorted.get(sorted.size() / 2) / 1e3,
-                sorted.get(sorted.size() - 1) / 1e3);
+        return FaultSeries.times(
+                micros.stream().map(each -> Duration.ofNanos(each * 1000)).toList());
     }
 }

@@ -67,7 +67,7 @@ class ForceFaults {
         List<StandingLine> before = StandingLine.ofAll(ensemble);
         slow.forEach(server -> machine(server).forceTakes(Duration.ofMillis(millis)));
         List<Long> writeMicros = new ArrayList<>();
-        ZooKeeper zk = Clients.connect(EnsembleProcess.connectString(List.of(ensemble.leader())));
+        ZooKeeper zk = Clients.connect(ensemble.leader().connectString());
         try {
             long endNanos = System.nanoTime() + SLOW.toNanos();
             while (System.nanoTime() < endNanos) {

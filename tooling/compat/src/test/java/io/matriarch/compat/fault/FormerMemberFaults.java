@@ -74,8 +74,7 @@ class FormerMemberFaults {
     }
 
     private void loseMajority(boolean isDynamic) throws Exception {
-        ensemble.startAll();
-        ensemble.awaitServing(Addresses.START_BOUND);
+        ensemble.startAll(Addresses.START_BOUND);
         shell.run(1, SHELL + "create /kept");
         assertThat(shell.run(1, "! matriarch recover \"$CFG\" --yes --force")).contains("is running");
         ensemble.server(1).kill();

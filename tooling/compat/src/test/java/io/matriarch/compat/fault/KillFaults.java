@@ -41,8 +41,7 @@ class KillFaults {
                 Collections.nCopies(VOTERS + 1, Servers.underTest()),
                 options -> options.withObservers(Set.of(OBSERVER)).withSetting("preAllocSize", "64"));
         try {
-            ensemble.startAll();
-            ensemble.awaitServing(Addresses.START_BOUND);
+            ensemble.startAll(Addresses.START_BOUND);
             KillsInARow row = KillsInARow.run(ensemble, ensemble.server(OBSERVER), KILLS);
             assertThat(row.acknowledged()).isGreaterThan(KILLS);
             isFlat(row.footprints());

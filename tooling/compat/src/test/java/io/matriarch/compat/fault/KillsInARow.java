@@ -15,8 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.apache.zookeeper.CreateMode;
-import org.apache.zookeeper.KeeperException;
-import org.apache.zookeeper.ZKUtil;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 
@@ -33,7 +31,6 @@ final class KillsInARow {
     private static final int JUDGED = 2;
     private static final Duration REST = Duration.ofMillis(3);
     private static final int WRITTEN_BETWEEN = 5;
-    private static final int DELETES_AT_ONCE = 100;
     private static final Duration OUTAGE_BOUND = Duration.ofMinutes(1);
 
     private final EnsembleProcess ensemble;
@@ -131,7 +128,7 @@ final class KillsInARow {
     }
 
     private static void assertHoldsAll(ServerProcess server, List<Writer> writers) throws Exception {
-        ZooKeeper reader = Clients.connect(EnsembleProcess.connectString(List.of(server)));
+        ZooKeeper reader = Clients.connect(server.connectString());
         try {
             // A server that lags must catch up with what is committed before it is asked (CLIENT-22, CLIENT-R8).
             reader.sync("/", (code, path, context) -> {}, null);
@@ -163,14 +160,7 @@ final class KillsInARow {
                     zk.delete("/" + child, -1);
                 }
             }
-            while (zk.exists(parent, false) != null) {
-                try {
-                    ZKUtil.deleteRecursive(zk, parent, DELETES_AT_ONCE);
-                } catch (KeeperException.NoNodeException endedMeanwhile) {
-                    // A session that clients left ended, and its ephemeral znode with it.
-                    assertThat(endedMeanwhile.getPath()).startsWith(parent);
-                }
-            }
+            FaultSeries.deleteSubtree(zk, parent);
         } finally {
             Clients.close(zk);
         }
@@ -185,20 +175,11 @@ final class KillsInARow {
                         + " %s, of a client that had to move after %s; %s held after the first %d: %s, now: %s",
                 stayed.size(),
                 acknowledged,
-                times(stayed),
-                times(moved),
+                FaultSeries.times(stayed),
+                FaultSeries.times(moved),
                 survivor,
                 STRETCH,
                 footprints.get(0),
                 footprints.get(footprints.size() - 1));
-    }
-
-    private static String times(List<Duration> outages) {
-        List<Duration> sorted = outages.stream().sorted().toList();
-        return String.format(
-                Locale.ROOT,
-                "%.0f ms (median; worst %.0f)",
-                sorted.get(sorted.size() / 2).toNanos() / 1e6,
-                sorted.get(sorted.size() - 1).toNanos() / 1e6);
     }
 }

@@ -47,8 +47,7 @@ class LoadFaults {
                 SERVERS.create("busy", Collections.nCopies(3, Servers.underTest()), LoadFaults::options);
         ExecutorService threads = Executors.newCachedThreadPool();
         try {
-            ensemble.startAll();
-            ensemble.awaitServing(Addresses.START_BOUND);
+            ensemble.startAll(Addresses.START_BOUND);
             try (Hogs hogs = new Hogs(HOGS)) {
                 keepBusy(ensemble, threads, hogs);
             }

@@ -48,7 +48,7 @@ final class OperatorShell {
     }
 
     String address(int sid) {
-        return EnsembleProcess.connectString(List.of(ensemble.server(sid)));
+        return ensemble.server(sid).connectString();
     }
 
     Map<String, String> variables(int sid) {

@@ -46,8 +46,7 @@ class PauseFaults {
     void nobodyIsShownWhatIsNotTrueAnyMore(String role, int pauseMillis) throws Exception {
         EnsembleProcess ensemble = SERVERS.create(
                 role + "-" + pauseMillis, Collections.nCopies(3, Servers.underTest()), HeartbeatBounds::in);
-        ensemble.startAll();
-        ensemble.awaitServing(Addresses.START_BOUND);
+        ensemble.startAll(Addresses.START_BOUND);
         try (JudgedClients clients =
                 JudgedClients.startBesideReaders("/paused", CLIENTS, Addresses.of(ensemble.servers()), pauseMillis)) {
             clients.awaitReplies(REPLIES);

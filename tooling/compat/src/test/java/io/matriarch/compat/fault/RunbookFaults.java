@@ -63,8 +63,7 @@ class RunbookFaults {
     }
 
     private void serve() throws Exception {
-        ensemble.startAll();
-        ensemble.awaitServing(Addresses.START_BOUND);
+        ensemble.startAll(Addresses.START_BOUND);
         create(1, 0, "/app");
         EqualTrees.awaitAmong(ensemble);
     }

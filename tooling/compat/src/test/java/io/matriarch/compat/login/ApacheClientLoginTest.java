@@ -109,8 +109,7 @@ class ApacheClientLoginTest {
     private static Map<String, String> play(String name, Flavor flavor, UnaryOperator<EnsembleOptions> settings)
             throws Exception {
         try (EnsembleProcess alone = SERVERS.create(name + "-" + flavor, List.of(flavor), settings)) {
-            alone.startAll();
-            alone.awaitServing(Clients.SERVING_BOUND);
+            alone.startAll(Clients.SERVING_BOUND);
             Map<String, String> outcomes = new TreeMap<>();
             for (String section : List.of("right", "wrong", "unknown", "none")) {
                 outcomes.put(section, login(alone.connectString(), section));

@@ -51,8 +51,7 @@ class KazooLoginTest {
     private static List<String> play(String name, Flavor flavor, UnaryOperator<EnsembleOptions> settings)
             throws IOException, InterruptedException {
         try (EnsembleProcess alone = SERVERS.create(name + "-" + flavor, List.of(flavor), settings)) {
-            alone.startAll();
-            alone.awaitServing(Clients.SERVING_BOUND);
+            alone.startAll(Clients.SERVING_BOUND);
             List<String> outcomes = new ArrayList<>();
             outcomes.add(login(alone.connectString(), "ann", "secret of ann"));
             if (outcomes.get(0).startsWith("CONNECTED")) {

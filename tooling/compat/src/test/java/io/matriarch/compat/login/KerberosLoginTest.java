@@ -94,13 +94,11 @@ class KerberosLoginTest {
     }
 
     private static EnsembleProcess start(String name, Flavor flavor, UnaryOperator<EnsembleOptions> settings) {
-        EnsembleProcess alone = SERVERS.create(
+        EnsembleProcess alone = SERVERS.start(
                 name,
                 List.of(flavor),
                 options -> settings.apply(
                         realm.knownTo(options, "jaas.conf").withSetting("authProvider.sasl", Passwords.SASL)));
-        alone.startAll();
-        alone.awaitServing(Clients.SERVING_BOUND);
         return alone;
     }
 
@@ -148,8 +146,7 @@ class KerberosLoginTest {
             assertThat(before).first().asString().endsWith("complete");
             lost.stopKdc();
             matriarch.server(1).kill();
-            matriarch.startAll();
-            matriarch.awaitServing(Clients.SERVING_BOUND);
+            matriarch.startAll(Clients.SERVING_BOUND);
             assertThat(first.play(matriarch.server(1).clientAddress())).isEqualTo(before);
         } finally {
             realm.makeDefault();

@@ -84,8 +84,7 @@ class LoginTest {
         List<Flavor> matriarchLeads = List.of(Flavor.APACHE, Flavor.APACHE, Servers.underTest());
         for (List<Flavor> flavors : List.of(apacheLeads, matriarchLeads)) {
             try (EnsembleProcess mixed = SERVERS.create(flavors.get(2) + "-leads", flavors, Setup.PASSWORDS::of)) {
-                mixed.startAll();
-                mixed.awaitServing(Clients.SERVING_BOUND);
+                mixed.startAll(Clients.SERVING_BOUND);
                 ServerProcess follower = mixed.server(1).equals(mixed.leader()) ? mixed.server(2) : mixed.server(1);
                 assertThat(LoginScript.differences(
                                 expected, LoginScript.ofPasswords().play(follower.clientAddress())))
@@ -97,9 +96,7 @@ class LoginTest {
 
     /** @param name of the server's directory, which must be new: the script begins with an empty tree */
     private static List<String> play(String name, Setup setup, Flavor flavor) throws Exception {
-        EnsembleProcess alone = SERVERS.create(name + "-" + flavor, List.of(flavor), setup::of);
-        alone.startAll();
-        alone.awaitServing(Clients.SERVING_BOUND);
+        EnsembleProcess alone = SERVERS.start(name + "-" + flavor, List.of(flavor), setup::of);
         try {
             return LoginScript.ofPasswords().play(alone.server(1).clientAddress());
         } finally {

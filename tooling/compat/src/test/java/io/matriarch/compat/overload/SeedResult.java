@@ -1,5 +1,6 @@
 package io.matriarch.compat.overload;
 
+import io.matriarch.server.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,8 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.ObjectMapper;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The result of one trial, which is one line of JSON in a results file.
@@ -28,8 +27,6 @@ record SeedResult(
         Map<String, Long> limits,
         Timing timing,
         @Nullable LargeClose largeClose) {
-    private static final ObjectMapper JSON =
-            JsonMapper.builderWithJackson2Defaults().build();
 
     /** The bystanders' highest latency, and the state of the machine during the trial. */
     record Timing(
@@ -59,14 +56,17 @@ record SeedResult(
     static List<SeedResult> read(Path file) throws IOException {
         List<SeedResult> results = new ArrayList<>();
         for (String line : Files.readAllLines(file)) {
-            results.add(JSON.readValue(line, SeedResult.class));
+            results.add(Json.MAPPER.readValue(line, SeedResult.class));
         }
         return results;
     }
 
     void appendTo(Path file) throws IOException {
         Files.writeString(
-                file, JSON.writeValueAsString(this) + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+                file,
+                Json.MAPPER.writeValueAsString(this) + "\n",
+                StandardOpenOption.CREATE,
+                StandardOpenOption.APPEND);
     }
 
     boolean hasLateClose() {

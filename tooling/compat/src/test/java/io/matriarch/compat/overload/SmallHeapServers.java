@@ -20,6 +20,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.commons.io.FileUtils;
 
 /** Server processes with a 128 MB heap and default memory limits. Trials reuse them until they are closed, and then get new ones. */
 final class SmallHeapServers implements AutoCloseable {
@@ -84,8 +85,7 @@ final class SmallHeapServers implements AutoCloseable {
                 Files.writeString(config, Files.readString(config).replace("treeHeapPercent=0", ""));
                 Files.deleteIfExists(server.log());
             }
-            ensemble.startAll();
-            ensemble.awaitServing(Duration.ofMinutes(2));
+            ensemble.startAll(Duration.ofMinutes(2));
             int leader = running.size() == 1 ? 1 : ensemble.leader().sid();
             running = running.stream()
                     .sorted(Comparator.comparing(server -> server.sid() != leader))
@@ -182,13 +182,7 @@ final class SmallHeapServers implements AutoCloseable {
     private void deleteData() throws IOException {
         for (int sid = 1; sid <= options.flavors().size(); sid++) {
             Path data = options.directory().resolve("server" + sid).resolve("data");
-            if (Files.exists(data)) {
-                try (Stream<Path> files = Files.walk(data)) {
-                    for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                        Files.delete(file);
-                    }
-                }
-            }
+            FileUtils.deleteDirectory(data.toFile());
         }
     }
 

@@ -1,5 +1,6 @@
 package io.matriarch.compat.parity;
 
+import io.matriarch.server.json.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -11,13 +12,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import tools.jackson.databind.ObjectMapper;
-import tools.jackson.databind.json.JsonMapper;
 
 /** A file with one {@link TrialResult} per line, appended as the trials finish. Thread-safe. */
 final class ResultLog {
-    private static final ObjectMapper JSON =
-            JsonMapper.builderWithJackson2Defaults().build();
 
     private final Path file;
     private final List<TrialResult> results = new ArrayList<>();
@@ -27,7 +24,7 @@ final class ResultLog {
         this.file = file;
         String text = Files.exists(file) ? Files.readString(file) : "";
         for (String line : text.substring(0, text.lastIndexOf('\n') + 1).lines().toList()) {
-            results.add(JSON.readValue(line, TrialResult.class));
+            results.add(Json.MAPPER.readValue(line, TrialResult.class));
         }
     }
 
@@ -43,7 +40,7 @@ final class ResultLog {
         results.removeIf(result -> inconclusive.contains(result.sequence()) && result.provesNothing());
         List<String> lines = new ArrayList<>();
         for (TrialResult result : results) {
-            lines.add(JSON.writeValueAsString(result));
+            lines.add(Json.MAPPER.writeValueAsString(result));
         }
         Path rewritten = Files.write(file.resolveSibling(file.getFileName() + ".new"), lines);
         Files.move(rewritten, file, StandardCopyOption.ATOMIC_MOVE);
@@ -52,7 +49,10 @@ final class ResultLog {
     synchronized void add(TrialResult result) {
         try {
             Files.writeString(
-                    file, JSON.writeValueAsString(result) + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+                    file,
+                    Json.MAPPER.writeValueAsString(result) + "\n",
+                    StandardOpenOption.CREATE,
+                    StandardOpenOption.APPEND);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write " + file, e);
         }

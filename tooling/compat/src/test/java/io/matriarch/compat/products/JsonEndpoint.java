@@ -1,5 +1,6 @@
 package io.matriarch.compat.products;
 
+import io.matriarch.server.json.Json;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -7,12 +8,9 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.ObjectMapper;
-import tools.jackson.databind.json.JsonMapper;
 
 /** An HTTP server on a loopback port that responds with JSON. Any status but 200 causes an {@link IOException}. */
 record JsonEndpoint(int port) {
-    static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults().build();
 
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -36,7 +34,7 @@ record JsonEndpoint(int port) {
             throw new IOException(response + ": " + response.body());
         }
         try {
-            return JSON.readTree(response.body());
+            return Json.MAPPER.readTree(response.body());
         } catch (JacksonException e) {
             throw new IOException(response + " is not JSON: " + response.body(), e);
         }

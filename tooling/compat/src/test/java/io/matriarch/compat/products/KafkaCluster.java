@@ -3,6 +3,7 @@ package io.matriarch.compat.products;
 import io.matriarch.compat.Clients;
 import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.harness.process.ProcessCommand;
+import io.matriarch.server.json.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -158,7 +159,7 @@ final class KafkaCluster implements MovableProduct {
     private Optional<JsonNode> znode(String path) throws Exception {
         ZooKeeper client = Clients.connect(connectString, clientConfig, event -> {});
         try {
-            return Optional.of(JsonEndpoint.JSON.readTree(client.getData(path, false, null)));
+            return Optional.of(Json.MAPPER.readTree(client.getData(path, false, null)));
         } catch (KeeperException.NoNodeException absent) {
             return Optional.empty();
         } finally {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.harness.ensemble.FreePorts;
+import io.matriarch.server.json.Json;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
@@ -189,7 +190,7 @@ final class SolrCluster implements MovableProduct {
     }
 
     private static byte[] documents(String batch, List<String> records) throws IOException {
-        return JsonEndpoint.JSON.writeValueAsBytes(
+        return Json.MAPPER.writeValueAsBytes(
                 records.stream().map(id -> Map.of("id", id, "batch", batch)).toList());
     }
 

@@ -128,6 +128,6 @@ class DifferentialTest {
     }
 
     static String connectString(ServerProcess server) {
-        return EnsembleProcess.connectString(List.of(server));
+        return server.connectString();
     }
 }

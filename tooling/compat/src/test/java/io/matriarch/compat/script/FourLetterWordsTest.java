@@ -110,7 +110,7 @@ class FourLetterWordsTest {
 
     /** What is shown of one client, each kind of line once. */
     private static List<String> shown(ServerProcess server) throws Exception {
-        ZooKeeper client = Clients.connect(EnsembleProcess.connectString(List.of(server)));
+        ZooKeeper client = Clients.connect(server.connectString());
         try {
             client.create("/here", new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
             client.exists("/there", true);
@@ -150,7 +150,7 @@ class FourLetterWordsTest {
 
     /** Of a server that has applied what was written before. */
     private static String hash(ServerProcess server) throws Exception {
-        ZooKeeper client = Clients.connect(EnsembleProcess.connectString(List.of(server)));
+        ZooKeeper client = Clients.connect(server.connectString());
         try {
             new RecordingWatcher().drain(client);
             return FourLetterWord.send(server.clientAddress(), "hash", BOUND);
@@ -162,8 +162,7 @@ class FourLetterWordsTest {
     private static EnsembleProcess start(String name, List<Flavor> flavors) {
         EnsembleProcess ensemble =
                 SERVERS.create(name, flavors, options -> options.withSetting("4lw.commands.whitelist", WHITELIST));
-        ensemble.startAll();
-        ensemble.awaitServing(Clients.SERVING_BOUND);
+        ensemble.startAll(Clients.SERVING_BOUND);
         return ensemble;
     }
 

@@ -2,7 +2,6 @@ package io.matriarch.compat.script;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.compat.Clients;
 import io.matriarch.compat.Servers;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
@@ -31,9 +30,7 @@ class SkippedAclTest {
     }
 
     private static String start(String name, Flavor flavor) {
-        EnsembleProcess alone = SERVERS.create(name, List.of(flavor), options -> options.withSetting("skipACL", "yes"));
-        alone.startAll();
-        alone.awaitServing(Clients.SERVING_BOUND);
+        EnsembleProcess alone = SERVERS.start(name, List.of(flavor), options -> options.withSetting("skipACL", "yes"));
         return DifferentialTest.connectString(alone.server(1));
     }
 }

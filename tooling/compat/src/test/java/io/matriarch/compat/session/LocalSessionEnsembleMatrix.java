@@ -77,8 +77,7 @@ class LocalSessionEnsembleMatrix {
         ensemble.server(3).start();
         ensemble.server(2).start();
         ensemble.awaitServing(Clients.SERVING_BOUND);
-        ensemble.startAll();
-        ensemble.awaitServing(Clients.SERVING_BOUND);
+        ensemble.startAll(Clients.SERVING_BOUND);
         return ensemble;
     }
 

@@ -51,25 +51,21 @@ class ReadOnlyEnsembleMatrix {
     @Test
     void anObserverServesReadersToo() throws Exception {
         Flavor matriarch = Servers.underTest();
-        EnsembleProcess ensemble = SERVERS.create(
+        EnsembleProcess ensemble = SERVERS.start(
                 "observer",
                 List.of(matriarch, matriarch, matriarch),
                 options -> options.withObservers(Set.of(3)).withJvmFlag("-Dreadonlymode.enabled=true"));
-        ensemble.startAll();
-        ensemble.awaitServing(Clients.SERVING_BOUND);
         leaveAlone(ensemble, 3);
         assertThat(ask(ensemble.server(3), "isro")).isEqualTo("ro");
         ensemble.close();
     }
 
     private static List<String> story(String name, List<Flavor> flavors, int survivor) throws Exception {
-        EnsembleProcess ensemble = SERVERS.create(
+        EnsembleProcess ensemble = SERVERS.start(
                 name,
                 flavors,
                 options ->
                         options.withSetting("localSessionsEnabled", "true").withJvmFlag("-Dreadonlymode.enabled=true"));
-        ensemble.startAll();
-        ensemble.awaitServing(Clients.SERVING_BOUND);
         ZooKeeper author = Clients.connect(ensemble.connectString());
         author.create(
                 "/r", "quorum".getBytes(StandardCharsets.UTF_8), ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 
 /**
@@ -161,15 +162,7 @@ final class SessionScript {
     }
 
     private static String counts(ServerProcess server) throws IOException {
-        String mntr = FourLetterWord.send(server.clientAddress(), "mntr", Clients.SERVING_BOUND);
-        return "global " + metric(mntr, "zk_global_sessions") + ", local " + metric(mntr, "zk_local_sessions");
-    }
-
-    private static String metric(String mntr, String key) {
-        return mntr.lines()
-                .filter(line -> line.startsWith(key + "\t"))
-                .map(line -> line.substring(key.length() + 1))
-                .findFirst()
-                .orElse("?");
+        Map<String, String> mntr = FourLetterWord.monitor(server.clientAddress(), Clients.SERVING_BOUND);
+        return "global " + mntr.get("zk_global_sessions") + ", local " + mntr.get("zk_local_sessions");
     }
 }

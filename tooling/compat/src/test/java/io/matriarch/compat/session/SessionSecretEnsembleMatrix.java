@@ -49,13 +49,11 @@ class SessionSecretEnsembleMatrix {
     @Test
     void sessionSurvivesEnablingChangingAndDisablingTheSecret_andTheReturnToZooKeeper() throws Exception {
         String digest = DigestAuthenticationProvider.generateDigest(SUPERUSER);
-        ensemble = SERVERS.create(
+        ensemble = SERVERS.start(
                 "ensemble",
                 Collections.nCopies(3, Flavor.MATRIARCH),
                 options -> options.withSetting("matriarch.isolation", "true")
                         .withSetting("DigestAuthenticationProvider.superDigest", digest));
-        ensemble.startAll();
-        ensemble.awaitServing(Clients.SERVING_BOUND);
         client = Clients.connect(ensemble.connectString(), 40_000, event -> {});
         try {
             client.addAuthInfo("digest", SUPERUSER.getBytes(UTF_8));
@@ -125,9 +123,7 @@ class SessionSecretEnsembleMatrix {
     }
 
     private void withSession(String name, Flavor flavor, Procedure procedure) throws Exception {
-        ensemble = SERVERS.create(name, Collections.nCopies(3, flavor), options -> options);
-        ensemble.startAll();
-        ensemble.awaitServing(Clients.SERVING_BOUND);
+        ensemble = SERVERS.start(name, Collections.nCopies(3, flavor), options -> options);
         client = Clients.connect(ensemble.connectString(), 40_000, event -> {});
         try {
             client.create("/mine", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);

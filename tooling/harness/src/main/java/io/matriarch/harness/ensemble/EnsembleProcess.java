@@ -111,6 +111,12 @@ public final class EnsembleProcess implements AutoCloseable {
         }
     }
 
+    /** Starts every server that is not running, and waits as {@link #awaitServing} does. */
+    public void startAll(Duration bound) {
+        startAll();
+        awaitServing(bound);
+    }
+
     /**
      * Waits until all running servers are serving and, in an ensemble, one is the leader.
      * @throws IllegalStateException on timeout or if a process exited unexpectedly; the message includes the log tails

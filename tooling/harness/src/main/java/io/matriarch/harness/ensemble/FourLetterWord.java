@@ -5,6 +5,8 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Sends a four-letter word to a server (SURFACE-3). */
 public final class FourLetterWord {
@@ -24,5 +26,14 @@ public final class FourLetterWord {
             socket.getOutputStream().flush();
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         }
+    }
+
+    /** Returns the values that {@code mntr} reports, by key. The map is empty if the server is not serving. */
+    public static Map<String, String> monitor(InetSocketAddress server, Duration bound) throws IOException {
+        return send(server, "mntr", bound)
+                .lines()
+                .map(line -> line.split("\t", 2))
+                .filter(parts -> parts.length == 2)
+                .collect(Collectors.toMap(parts -> parts[0], parts -> parts[1], (first, second) -> first));
     }
 }

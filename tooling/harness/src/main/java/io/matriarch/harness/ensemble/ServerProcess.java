@@ -243,7 +243,8 @@ public final class ServerProcess implements AutoCloseable {
         return "server " + sid + " (" + flavor.label() + ", " + connectString() + ")";
     }
 
-    String connectString() {
+    /** Returns the address of this server alone for a ZooKeeper client. */
+    public String connectString() {
         return clientAddress.getAddress().getHostAddress() + ":" + clientAddress.getPort();
     }
 
