@@ -130,15 +130,9 @@ public final class RawConnection implements AutoCloseable {
         return content;
     }
 
-    /** Reads the next frame without allocating. Its first bytes fill {@code start}, and the rest is discarded through {@code scratch}. */
-    public void readStart(byte[] start, byte[] scratch) throws IOException {
-        if (readUpTo(start, scratch) < start.length) {
-            throw new IOException("the frame is shorter than " + start.length + " bytes");
-        }
-    }
 
-    /** Like {@link #readStart}, but the frame may be shorter than {@code start}. Returns the length of the frame. */
-    public int readUpTo(byte[] start, byte[] scratch) throws IOException {
+    /** Reads the start of the next frame without allocating, discards the rest through {@code scratch}, and returns its length. */
+    int readUpTo(byte[] start, byte[] scratch) throws IOException {
         int length = in.readInt();
         in.readFully(start, 0, Math.min(length, start.length));
         for (int left = length - start.length; left > 0; left -= scratch.length) {
