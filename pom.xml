@@ -119,6 +119,8 @@
     <curator.version>5.9.0</curator.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <micrometer.version>1.18.1</micrometer.version>
+    <!-- The version of the Prometheus client that Micrometer's registry uses. -->
+    <prometheus.version>1.10.0</prometheus.version>
     <spring-boot.former>3.5.16</spring-boot.former>
     <spring-boot.current>4.2.1</spring-boot.current>
     <!-- The versions that go with those of Spring Boot. -->
@@ -138,6 +140,9 @@
     <jakarta-servlet.version>6.1.0</jakarta-servlet.version>
     <shedlock.version>7.6.0</shedlock.version>
     <commons-io.version>2.22.0</commons-io.version>
+    <commons-text.version>1.15.0</commons-text.version>
+    <commons-statistics.version>1.2</commons-statistics.version>
+    <commons-cli.version>1.5.0</commons-cli.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <kubernetes-client.version>27.0.1</kubernetes-client.version>
     <snakeyaml.version>2.7</snakeyaml.version>

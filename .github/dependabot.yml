@@ -14,6 +14,8 @@ updates:
       - dependency-name: "io.matriarch:*"
       # The version that ZooKeeper ships, so that its tools print the same usage.
       - dependency-name: "commons-cli:commons-cli"
+      # Must be the version that Micrometer's registry uses.
+      - dependency-name: "io.prometheus:*"
       # The starter is compiled against the oldest major version that it supports.
       - dependency-name: "org.springframework.*"
         update-types: ["version-update:semver-major"]

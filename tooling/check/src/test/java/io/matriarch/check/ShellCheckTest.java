@@ -23,9 +23,9 @@ class ShellCheckTest {
                 "dist/debian/deploy.sh",
                 "dist/debian/hosts.sh",
                 "dist/debian/two-years.sh",
-                "cli/src/main/resources/io/matriarch/cli/provision/directory/backup.sh",
+                "provision/src/main/resources/io/matriarch/provision/directory/backup.sh",
                 "cli/src/main/resources/io/matriarch/cli/completion/matriarch.bash",
-                "cli/src/main/resources/io/matriarch/cli/provision/directory/setup.sh"));
+                "provision/src/main/resources/io/matriarch/provision/directory/setup.sh"));
         for (String directory :
                 List.of("bin", ".ci", "tooling/check/parts", "tooling/check/src/test/resources", "tooling/publish")) {
             // The depth leaves out the contents of target directories, which other modules are writing.

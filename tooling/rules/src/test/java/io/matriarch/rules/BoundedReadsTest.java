@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 @VerifyTier
 class BoundedReadsTest {
     private static final String PRODUCT =
-            "io\\.matriarch\\.(keys|storage|server|logging|candidate|spring|testkit|admin|backup|console|cli)\\..*";
+            "io\\.matriarch\\.(keys|storage|server|logging|candidate|spring|testkit|admin|backup|console|provision|supervisor|cli)\\..*";
 
     /** The files that these classes read belong to the kernel or the C library. */
     private static final Set<String> READ_SYSTEM_FILES = Set.of(

@@ -31,8 +31,7 @@ class CandidatePackagesTest {
                     "are records, enums, interfaces or exceptions", type -> isValueType(type.getBaseComponentType())));
 
     /** Any internal package may use these, provided that no cycle results. */
-    private static final Set<String> FOUNDATION =
-            Set.of("concurrent", "znode", "client", "session", "blocking", "keys");
+    private static final Set<String> FOUNDATION = Set.of("concurrent", "znode", "client", "session", "blocking");
 
     /** The recipes that are built on other recipes. A package that is not listed uses only the foundation. */
     private static final Map<String, Set<String>> BUILT_ON = Map.ofEntries(

@@ -49,7 +49,13 @@ class ModuleDependenciesTest {
         // docs/internals/adr/0002: the lane that performs the core's storage effects runs under the server and the
         // simulator.
         // docs/internals/adr/0007: one of them stores configurations.
-        mayUse("storage", "io.matriarch.wire..", "io.matriarch.core.port..", "io.matriarch.core.quorum..");
+        mayUse(
+                "storage",
+                "io.matriarch.wire..",
+                "io.matriarch.core.port..",
+                "io.matriarch.core.quorum..",
+                "org.apache.commons.io..",
+                "org.xerial.snappy..");
     }
 
     @Test
@@ -73,6 +79,8 @@ class ModuleDependenciesTest {
                 "io.matriarch.core..",
                 "io.matriarch.storage..",
                 "io.netty..",
+                "org.apache.commons.text.similarity..",
+                "tools.jackson..",
                 "org.slf4j..");
     }
 
@@ -83,8 +91,7 @@ class ModuleDependenciesTest {
                 "candidate",
                 "javax.security.auth.login..",
                 "javax.sql..",
-                "javax.crypto..",
-                "javax.security.auth.x500..",
+                "io.matriarch.keys..",
                 "org.apache.zookeeper..",
                 "io.micrometer..",
                 "com.fasterxml.jackson..");
@@ -126,6 +133,7 @@ class ModuleDependenciesTest {
                 "org.HdrHistogram..",
                 "org.awaitility..",
                 "org.apache.kerby..",
+                "org.bouncycastle..",
                 "org.apache.zookeeper.client..");
         noClasses()
                 .that()

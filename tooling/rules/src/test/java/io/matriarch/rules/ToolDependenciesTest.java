@@ -19,6 +19,8 @@ class ToolDependenciesTest {
                 "logging",
                 "io.matriarch.keys..",
                 "io.matriarch.server",
+                "io.matriarch.server.json",
+                "tools.jackson..",
                 "ch.qos.logback..",
                 "org.slf4j..",
                 "org.xml.sax..");
@@ -34,6 +36,8 @@ class ToolDependenciesTest {
                 "io.matriarch.storage..",
                 "io.matriarch.server..",
                 "io.matriarch.candidate..",
+                "io.micrometer..",
+                "io.prometheus..",
                 "tools.jackson..",
                 "com.sun.net.httpserver..",
                 "javax.security..",
@@ -52,6 +56,8 @@ class ToolDependenciesTest {
                 "io.matriarch.storage..",
                 "io.matriarch.server..",
                 "io.matriarch.admin..",
+                "io.matriarch.candidate.internal.znode..",
+                "io.micrometer..",
                 "tools.jackson..",
                 "com.sun.net.httpserver..",
                 "org.apache.zookeeper..");
@@ -75,6 +81,40 @@ class ToolDependenciesTest {
     }
 
     @Test
+    void provision_usesTheOtherToolsAndBouncyCastle() {
+        mayUse(
+                "provision",
+                "io.matriarch.keys..",
+                "io.matriarch.wire..",
+                "io.matriarch.core..",
+                "io.matriarch.storage..",
+                "io.matriarch.server..",
+                "io.matriarch.admin..",
+                "io.matriarch.backup..",
+                "tools.jackson..",
+                "javax.security..",
+                "org.apache.commons.io..",
+                "org.apache.zookeeper..",
+                "org.bouncycastle..");
+    }
+
+    @Test
+    void supervisor_usesTheCandidateLibrary() {
+        mayUse(
+                "supervisor",
+                "io.matriarch.wire..",
+                "io.matriarch.server..",
+                "io.matriarch.candidate..",
+                "io.matriarch.admin..",
+                "tools.jackson..",
+                "com.sun.net.httpserver..",
+                "io.micrometer..",
+                "io.netty..",
+                "jdk.net",
+                "org.apache.zookeeper..");
+    }
+
+    @Test
     void cli_usesNeitherLogbackNorTheConsolesHandlers() {
         mayUse(
                 "cli",
@@ -88,6 +128,10 @@ class ToolDependenciesTest {
                 "io.matriarch.admin..",
                 "io.matriarch.backup..",
                 "io.matriarch.console",
+                "io.matriarch.provision..",
+                "io.matriarch.supervisor..",
+                "org.apache.commons.io..",
+                "org.apache.commons.text..",
                 "com.fasterxml.jackson.annotation..",
                 "tools.jackson..",
                 "com.github.difflib..",
@@ -97,9 +141,7 @@ class ToolDependenciesTest {
                 "org.apache.jute..",
                 "org.apache.zookeeper..",
                 "io.matriarch.keys..",
-                "org.bouncycastle..",
                 "javax.security..",
-                "jdk.net",
                 "org.jline..",
                 "picocli..");
     }
@@ -114,7 +156,12 @@ class ToolDependenciesTest {
     void tools_leaveTheTerminalToTheCli() {
         noClasses()
                 .that()
-                .resideInAnyPackage("io.matriarch.admin..", "io.matriarch.backup..", "io.matriarch.console..")
+                .resideInAnyPackage(
+                        "io.matriarch.admin..",
+                        "io.matriarch.backup..",
+                        "io.matriarch.console..",
+                        "io.matriarch.provision..",
+                        "io.matriarch.supervisor..")
                 .should()
                 .dependOnClassesThat()
                 .belongToAnyOf(PrintWriter.class)
@@ -132,7 +179,12 @@ class ToolDependenciesTest {
         noClasses()
                 .that()
                 .resideInAnyPackage(
-                        "io.matriarch.admin..", "io.matriarch.backup..", "io.matriarch.console..", "io.matriarch.cli..")
+                        "io.matriarch.admin..",
+                        "io.matriarch.backup..",
+                        "io.matriarch.console..",
+                        "io.matriarch.provision..",
+                        "io.matriarch.supervisor..",
+                        "io.matriarch.cli..")
                 .and()
                 .doNotHaveSimpleName("AdminClient")
                 .should()
