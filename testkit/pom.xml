@@ -17,7 +17,6 @@
 
   <dependencies>
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-server-classes</artifactId></dependency>
-    <dependency><groupId>commons-io</groupId><artifactId>commons-io</artifactId></dependency>
     <!-- Only for the junit package, whose users already have JUnit. -->
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId><scope>compile</scope><optional>true</optional></dependency>
 

@@ -9,12 +9,12 @@
   </parent>
   <artifactId>matriarch-server</artifactId>
   <name>Matriarch :: server, as published</name>
-  <description>An embeddable Matriarch server, with Netty and Jackson relocated</description>
+  <description>An embeddable Matriarch server, with its largest dependencies relocated</description>
 
   <!--
     ZooKeeper's client and Spring Boot 3 use Netty 4.1, but the server needs 4.2. Spring Boot also sets the version of Jackson's
-    annotations, and Jackson fails with older ones. The published server therefore contains relocated copies of both. The other modules
-    of this build use the unshaded classes.
+    annotations, and Jackson fails with older ones. An application's Commons Text may lack the classes that the server uses. The published
+    server therefore contains relocated copies. The other modules of this build use the unshaded classes.
   -->
   <dependencies>
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-server-classes</artifactId></dependency>
@@ -55,12 +55,20 @@
               <include>io.netty:*</include>
               <include>tools.jackson.core:*</include>
               <include>com.fasterxml.jackson.core:jackson-annotations</include>
+              <include>org.apache.commons:commons-text</include>
+              <include>org.apache.commons:commons-lang3</include>
             </includes>
           </artifactSet>
           <relocations combine.children="append">
             <relocation><pattern>tools.jackson</pattern><shadedPattern>io.matriarch.shaded.tools.jackson</shadedPattern></relocation>
             <relocation>
               <pattern>com.fasterxml.jackson</pattern><shadedPattern>io.matriarch.shaded.com.fasterxml.jackson</shadedPattern>
+            </relocation>
+            <relocation>
+              <pattern>org.apache.commons.text</pattern><shadedPattern>io.matriarch.shaded.org.apache.commons.text</shadedPattern>
+            </relocation>
+            <relocation>
+              <pattern>org.apache.commons.lang3</pattern><shadedPattern>io.matriarch.shaded.org.apache.commons.lang3</shadedPattern>
             </relocation>
           </relocations>
           <filters combine.children="append">
@@ -71,6 +79,7 @@
                 <exclude>META-INF/versions/**</exclude><exclude>META-INF/LICENSE</exclude><exclude>META-INF/NOTICE</exclude>
               </excludes>
             </filter>
+            <filter><artifact>org.apache.commons:*</artifact><excludes><exclude>META-INF/*.txt</exclude></excludes></filter>
           </filters>
           <transformers>
             <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -19,7 +20,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
-import org.apache.commons.io.file.PathUtils;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Configures and creates a {@link TestEnsemble}. Every setting has a default. Not thread-safe. */
@@ -237,8 +238,10 @@ public final class EnsembleBuilder {
     }
 
     private static void delete(Path directory) {
-        try {
-            PathUtils.deleteDirectory(directory);
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
         } catch (IOException e) {
             throw new UncheckedIOException("cannot delete " + directory, e);
         }
