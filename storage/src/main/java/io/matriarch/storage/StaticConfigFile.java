@@ -1,6 +1,6 @@
 package io.matriarch.storage;
 
-import java.util.ArrayList;
+import io.matriarch.storage.PropertiesFile.Entry;
 import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -16,9 +16,6 @@ final class StaticConfigFile {
             List.of(DYNAMIC_FILE, "peerType", "oraclePath", "standaloneEnabled");
     private static final char LAST_LATIN_1 = 0xFF;
 
-    /** A setting and its source lines. A comment or blank line has an empty key. */
-    private record Entry(String key, String value, String text) {}
-
     private final List<Entry> entries;
 
     private StaticConfigFile(List<Entry> entries) {
@@ -26,24 +23,12 @@ final class StaticConfigFile {
     }
 
     static StaticConfigFile of(String text) {
-        List<Entry> entries = new ArrayList<>();
-        StringBuilder logical = new StringBuilder();
-        for (String line : text.lines().toList()) {
-            logical.append(logical.isEmpty() ? "" : "\n").append(line);
-            if (isComment(logical.toString()) || !isContinued(line)) {
-                entries.add(entry(logical.toString()));
-                logical.setLength(0);
-            }
-        }
-        if (!logical.isEmpty()) {
-            entries.add(entry(logical.toString()));
-        }
-        return new StaticConfigFile(entries);
+        return new StaticConfigFile(PropertiesFile.parse(text));
     }
 
     /** Whether the file itself lists members. */
     boolean hasMembers() {
-        return entries.stream().anyMatch(entry -> isMembership(entry.key));
+        return entries.stream().anyMatch(entry -> isMembership(entry.key()));
     }
 
     /** Returns the value of {@code dynamicConfigFile}, or null if it is not set. */
@@ -51,7 +36,7 @@ final class StaticConfigFile {
     String dynamicFile() {
         String named = null;
         for (Entry entry : entries) {
-            named = entry.key.equals(DYNAMIC_FILE) ? entry.value : named;
+            named = entry.key().equals(DYNAMIC_FILE) ? entry.value() : named;
         }
         return named;
     }
@@ -60,7 +45,7 @@ final class StaticConfigFile {
     @Nullable
     String lineOf(String sid) {
         return entries.stream()
-                .filter(entry -> entry.key.equals("server." + sid))
+                .filter(entry -> entry.key().equals("server." + sid))
                 .map(Entry::text)
                 .findFirst()
                 .orElse(null);
@@ -69,8 +54,9 @@ final class StaticConfigFile {
     /** Whether the local line of member {@code sid} has a wildcard address. The line shared with other members does not. */
     boolean listensOnAll(String sid) {
         return entries.stream()
-                .filter(entry -> entry.key.equals("server." + sid))
-                .anyMatch(entry -> entry.value.startsWith("0.0.0.0:") || entry.value.startsWith("[::]:"));
+                .filter(entry -> entry.key().equals("server." + sid))
+                .anyMatch(entry ->
+                        entry.value().startsWith("0.0.0.0:") || entry.value().startsWith("[::]:"));
     }
 
     /**
@@ -80,16 +66,18 @@ final class StaticConfigFile {
     String withDynamicFile(String dynamicFile, boolean listensOnAll, boolean holdsClientPort, boolean holdsSecurePort) {
         StringBuilder text = new StringBuilder();
         for (Entry entry : entries) {
-            boolean isClientPort = entry.key.equals("clientPort") || entry.key.equals("clientPortAddress");
-            boolean isSecurePort = entry.key.equals("secureClientPort") || entry.key.equals("secureClientPortAddress");
-            boolean isMoved = isMembership(entry.key)
-                    || entry.key.equals("peerType")
-                    || entry.key.equals(DYNAMIC_FILE)
-                    || (listensOnAll && entry.key.equals(ON_ALL))
+            boolean isClientPort =
+                    entry.key().equals("clientPort") || entry.key().equals("clientPortAddress");
+            boolean isSecurePort =
+                    entry.key().equals("secureClientPort") || entry.key().equals("secureClientPortAddress");
+            boolean isMoved = isMembership(entry.key())
+                    || entry.key().equals("peerType")
+                    || entry.key().equals(DYNAMIC_FILE)
+                    || (listensOnAll && entry.key().equals(ON_ALL))
                     || (holdsClientPort && isClientPort)
                     || (holdsSecurePort && isSecurePort);
             if (!isMoved) {
-                text.append(entry.text).append('\n');
+                append(text, entry);
             }
         }
         if (listensOnAll) {
@@ -97,7 +85,7 @@ final class StaticConfigFile {
         }
         return text.append(DYNAMIC_FILE)
                 .append('=')
-                .append(dynamicFile)
+                .append(dynamicFile.replace("\\", "\\\\"))
                 .append('\n')
                 .toString();
     }
@@ -106,15 +94,14 @@ final class StaticConfigFile {
     String withOnlyMember(String serverLine) {
         StringBuilder text = new StringBuilder();
         for (Entry entry : entries) {
-            if (!isMembership(entry.key) && !REPLACED_WITH_MEMBERS.contains(entry.key)) {
-                // The empty line ends a continuation at the end of the file.
-                text.append(entry.text).append(isContinued(entry.text) ? "\n\n" : "\n");
+            if (!isMembership(entry.key()) && !REPLACED_WITH_MEMBERS.contains(entry.key())) {
+                append(text, entry);
             }
         }
         return text + "standaloneEnabled=false\n" + serverLine + "\n";
     }
 
-    /** Replaces characters outside Latin-1 with Unicode escapes. They occur only in files with a byte order mark or in UTF-16. */
+    /** Replaces characters outside Latin-1 with Unicode escapes. They occur only in files with a byte order mark. */
     static String escaped(String text) {
         StringBuilder escaped = new StringBuilder();
         for (int i = 0; i < text.length(); i++) {
@@ -128,35 +115,13 @@ final class StaticConfigFile {
         return escaped.toString();
     }
 
+    private static void append(StringBuilder text, Entry entry) {
+        // The empty line ends a continuation at the end of the file.
+        boolean isOpen = entry.type() != PropertiesFile.Type.COMMENT && PropertiesFile.isContinued(entry.text());
+        text.append(entry.text()).append(isOpen ? "\n\n" : "\n");
+    }
+
     private static boolean isMembership(String key) {
         return key.startsWith("server.") || key.startsWith("group") || key.startsWith("weight");
-    }
-
-    private static Entry entry(String logical) {
-        String stripped = logical.strip();
-        if (stripped.isEmpty() || isComment(logical)) {
-            return new Entry("", "", logical);
-        }
-        int end = 0;
-        while (end < stripped.length() && "=: \t".indexOf(stripped.charAt(end)) < 0) {
-            end++;
-        }
-        String value = stripped.substring(end).strip();
-        boolean hasSeparator = value.startsWith("=") || value.startsWith(":");
-        return new Entry(
-                stripped.substring(0, end), hasSeparator ? value.substring(1).strip() : value, logical);
-    }
-
-    private static boolean isComment(String line) {
-        String stripped = line.strip();
-        return stripped.startsWith("#") || stripped.startsWith("!");
-    }
-
-    private static boolean isContinued(String line) {
-        int backslashes = 0;
-        for (int i = line.length() - 1; i >= 0 && line.charAt(i) == '\\'; i--) {
-            backslashes++;
-        }
-        return backslashes % 2 == 1;
     }
 }

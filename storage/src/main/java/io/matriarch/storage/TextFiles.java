@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
+import java.nio.charset.CodingErrorAction;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import org.apache.commons.io.ByteOrderMark;
 import org.apache.commons.io.input.BOMInputStream;
@@ -19,12 +22,26 @@ public final class TextFiles {
      * @throws IOException if the content is not text in that encoding
      */
     public static String decode(byte[] content, Charset usual) throws IOException {
+        return decode(content, usual, CodingErrorAction.REPORT);
+    }
+
+    /**
+     * Like {@link #decode} for UTF-8, but replaces invalid bytes with U+FFFD. Use it for files whose comments can be in any encoding.
+     *
+     * @throws IOException if the content is not text
+     */
+    public static String decodeLeniently(byte[] content) throws IOException {
+        return decode(content, StandardCharsets.UTF_8, CodingErrorAction.REPLACE);
+    }
+
+    private static String decode(byte[] content, Charset usual, CodingErrorAction onInvalid) throws IOException {
         try (BOMInputStream in = BOMInputStream.builder()
                 .setByteArray(content)
                 .setByteOrderMarks(ByteOrderMark.UTF_8, ByteOrderMark.UTF_16LE, ByteOrderMark.UTF_16BE)
                 .get()) {
             Charset charset = in.hasBOM() ? Charset.forName(in.getBOMCharsetName()) : usual;
             String text = charset.newDecoder()
+                    .onMalformedInput(onInvalid)
                     .decode(ByteBuffer.wrap(in.readAllBytes()))
                     .toString();
             if (text.indexOf(0) >= 0) {
@@ -41,6 +58,9 @@ public final class TextFiles {
         return switch (e) {
             case NoSuchFileException _ -> "there is no such file";
             case AccessDeniedException _ -> "permission denied";
+            // The reason omits the path, which can be a password that was entered instead of its file.
+            case FileSystemException failure
+            when failure.getReason() != null -> failure.getReason().replace("Is a directory", "it is a directory");
             default ->
                 e.getMessage() == null ? e.toString() : e.getMessage().replace("Is a directory", "it is a directory");
         };

@@ -1,18 +1,15 @@
 package io.matriarch.admin.context;
 
 import io.matriarch.keys.internal.FileLimit;
+import io.matriarch.storage.PropertiesFile;
 import io.matriarch.storage.TextFiles;
 import java.io.IOException;
-import java.io.StringReader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import java.util.TreeMap;
 
 /**
- * The settings in a properties file, in any encoding that editors use. As in ZooKeeper, the last value of a key counts.
+ * The settings in a properties file. As in ZooKeeper, the last value of a key counts.
  *
  * @param lines the line on which each key starts, from 1
  */
@@ -24,18 +21,11 @@ record SettingsFile(Map<String, String> values, Map<String, Integer> lines) {
     static SettingsFile read(String origin, Path file) {
         SettingsFile settings = new SettingsFile(new TreeMap<>(), new TreeMap<>());
         try {
-            List<String> lines = TextFiles.decode(FileLimit.SETTINGS.read(file), StandardCharsets.UTF_8)
-                    .lines()
-                    .toList();
-            int start = 0;
-            while (start < lines.size()) {
-                int end = start + 1;
-                boolean isComment = lines.get(start).stripLeading().matches("(?s)[#!].*");
-                while (!isComment && end < lines.size() && isContinued(lines.get(end - 1))) {
-                    end++;
+            for (PropertiesFile.Entry entry :
+                    PropertiesFile.parse(TextFiles.decodeLeniently(FileLimit.SETTINGS.read(file)))) {
+                if (entry.type() != PropertiesFile.Type.COMMENT) {
+                    settings.add(origin + ", line " + entry.line() + ": ", entry);
                 }
-                settings.add(origin, start + 1, String.join("\n", lines.subList(start, end)));
-                start = end;
             }
         } catch (IOException e) {
             throw new IllegalArgumentException(origin + ": " + TextFiles.describeReadError(e), e);
@@ -43,29 +33,16 @@ record SettingsFile(Map<String, String> values, Map<String, Integer> lines) {
         return settings;
     }
 
-    private static boolean isContinued(String line) {
-        int end = line.length();
-        while (end > 0 && line.charAt(end - 1) == '\\') {
-            end--;
+    private void add(String place, PropertiesFile.Entry entry) {
+        if (entry.text().length() > MAX_SETTING_CHARS) {
+            throw new IllegalArgumentException(place + "the setting has "
+                    + entry.text().length() + " characters, but the limit is " + MAX_SETTING_CHARS);
+        } else if (entry.type() == PropertiesFile.Type.MALFORMED) {
+            throw new IllegalArgumentException(place + PropertiesFile.INVALID_ESCAPE);
+        } else if (entry.text().contains("\uFFFD")) {
+            throw new IllegalArgumentException(place + "the setting is not valid UTF-8; save the file as UTF-8");
         }
-        return (line.length() - end) % 2 == 1;
-    }
-
-    private void add(String origin, int line, String text) throws IOException {
-        if (text.length() > MAX_SETTING_CHARS) {
-            throw new IllegalArgumentException(origin + ", line " + line + ": the setting has " + text.length()
-                    + " characters, but the limit is " + MAX_SETTING_CHARS);
-        }
-        Properties setting = new Properties();
-        try {
-            setting.load(new StringReader(text));
-        } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(
-                    origin + ", line " + line + ": invalid \\u escape; write a backslash as \\\\", e);
-        }
-        for (String key : setting.stringPropertyNames()) {
-            values.put(key, setting.getProperty(key).strip());
-            lines.put(key, line);
-        }
+        values.put(entry.key(), entry.value());
+        lines.put(entry.key(), entry.line());
     }
 }

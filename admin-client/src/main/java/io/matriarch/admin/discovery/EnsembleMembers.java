@@ -4,14 +4,13 @@ import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.Network;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.keys.internal.FileLimit;
+import io.matriarch.storage.PropertiesFile;
 import io.matriarch.storage.TextFiles;
 import io.matriarch.wire.client.ErrorCode;
 import io.matriarch.wire.client.Reply;
 import io.matriarch.wire.client.Request;
 import io.matriarch.wire.client.Response;
 import java.io.IOException;
-import java.io.Reader;
-import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -91,7 +90,7 @@ public record EnsembleMembers(Map<Long, List<Address>> quorumAddresses, Map<Long
      * @throws CannotVerifyException if it lists no server
      */
     public static EnsembleMembers parse(String text, String where) throws CannotVerifyException {
-        return of(load(new StringReader(text), where), where, false);
+        return of(load(text, where), where, false);
     }
 
     /**
@@ -144,20 +143,23 @@ public record EnsembleMembers(Map<Long, List<Address>> quorumAddresses, Map<Long
         // Compat: ZooKeeper loads the file as a byte stream, that is, as Latin-1 with Unicode escapes.
         try {
             String text = TextFiles.decode(FileLimit.SETTINGS.read(file), StandardCharsets.ISO_8859_1);
-            return load(new StringReader(text), file.toString());
+            return load(text, file.toString());
         } catch (IOException e) {
             throw new CannotVerifyException("cannot read " + file + ": " + TextFiles.describeReadError(e));
         }
     }
 
-    private static Properties load(Reader reader, String where) throws CannotVerifyException {
+    private static Properties load(String text, String where) throws CannotVerifyException {
         Properties settings = new Properties();
-        try {
-            settings.load(reader);
-            return settings;
-        } catch (IOException | IllegalArgumentException e) {
-            throw new CannotVerifyException(where + " is not a valid configuration: " + e.getMessage());
+        for (PropertiesFile.Entry entry : PropertiesFile.parse(text)) {
+            if (entry.type() == PropertiesFile.Type.MALFORMED) {
+                throw new CannotVerifyException(where + " is not a valid configuration: line " + entry.line() + ": "
+                        + PropertiesFile.INVALID_ESCAPE);
+            } else if (entry.type() == PropertiesFile.Type.SETTING) {
+                settings.setProperty(entry.key(), entry.value());
+            }
         }
+        return settings;
     }
 
     private static EnsembleMembers of(Properties settings, String where, boolean isSecure)

@@ -2,6 +2,7 @@ package io.matriarch.server.config;
 
 import io.matriarch.keys.internal.FileLimit;
 import io.matriarch.server.config.Key.Feature;
+import io.matriarch.server.config.Problem.Kind;
 import io.matriarch.server.internal.Internal;
 import io.matriarch.storage.TextFiles;
 import io.matriarch.wire.election.HostPort;
@@ -10,7 +11,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -152,10 +152,12 @@ public final class AdminKeys {
             settings.warn(
                     CONSOLE_PASSWORD_PATH,
                     "the file is empty; the console is disabled until the file contains a password");
-        } catch (FileLimit.TooLargeException e) {
-            settings.warn(CONSOLE_PASSWORD_PATH, e.getMessage() + "; the console is disabled");
-        } catch (IOException | InvalidPathException e) {
-            settings.warn(CONSOLE_PASSWORD_PATH, "cannot be read; the console is disabled");
+        } catch (IOException e) {
+            settings.warn(
+                    CONSOLE_PASSWORD_PATH,
+                    "cannot be read: " + TextFiles.describeReadError(e) + "; the console is disabled");
+        } catch (InvalidPathException e) {
+            settings.warn(CONSOLE_PASSWORD_PATH, "is not a valid path; the console is disabled");
         }
         return AdminSettings.Console.NONE;
     }
@@ -165,12 +167,9 @@ public final class AdminKeys {
      */
     private static @Nullable QuorumTls tls(Settings settings) {
         boolean isForced = settings.get(ADMIN_HTTPS);
-        int before = settings.problems().size();
-        QuorumTls keys = QuorumTlsKeys.SSL.tls(settings, SslKeys.Direction.ADMIN, isForced, !isForced, false);
-        List<String> found =
-                settings.problems().subList(before, settings.problems().size());
-        found.forEach(problem -> settings.warnings().add(problem + "; the admin port is disabled"));
-        found.clear();
+        QuorumTls keys = settings.withErrorsOf(
+                Kind.ADMIN_PORT_DISABLED,
+                () -> QuorumTlsKeys.SSL.tls(settings, SslKeys.Direction.ADMIN, isForced, !isForced, false));
         return keys == null ? null : keys.forOperators(settings.get(ADMIN_CLIENT_AUTH));
     }
 

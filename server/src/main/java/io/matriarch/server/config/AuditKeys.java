@@ -1,6 +1,7 @@
 package io.matriarch.server.config;
 
 import io.matriarch.server.config.Key.Feature;
+import io.matriarch.server.config.Problem.Kind;
 import io.matriarch.server.internal.Internal;
 import java.util.Set;
 
@@ -41,7 +42,7 @@ public final class AuditKeys {
         String logger = settings.get(AUDIT_LOGGER);
         if (settings.get(AUDIT) && !logger.isEmpty() && !ZOOKEEPER_LOGGERS.contains(logger)) {
             settings.refuse(
-                    Restriction.PLUGIN,
+                    Kind.PLUGIN,
                     AUDIT_LOGGER,
                     "Matriarch cannot load audit loggers written for ZooKeeper, so nothing would be recorded; remove"
                             + " this key and configure an appender for the audit log in logback.xml");

@@ -5,6 +5,7 @@ import io.matriarch.core.request.AuthenticationRules;
 import io.matriarch.core.request.SaslScheme;
 import io.matriarch.core.request.ZnodeConfig;
 import io.matriarch.server.auth.AuthenticationScheme;
+import io.matriarch.server.config.Problem.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -36,13 +37,7 @@ final class AuthProviders {
             String provider = settings.textOr(key, "").strip();
             // Compat: listing the provider explicitly enables it even if it is disabled.
             hasDigest |= provider.equals(ZOOKEEPER_PACKAGE + "DigestAuthenticationProvider");
-            int first = settings.problems().size();
-            if (TrailingComment.isIn(provider)) {
-                settings.add(key, TrailingComment.ADVICE);
-            }
-            // A scheme that another line requires must not be reported as missing too.
-            addProvider(key, TrailingComment.removeFrom(provider));
-            settings.attribute(Restriction.PLUGIN, first);
+            addProvider(key, provider);
         }
     }
 
@@ -90,7 +85,8 @@ final class AuthProviders {
         }
         if (schemes.has(own.name())
                 || Set.of("world", "auth", "super", SASL, "x509", "ensemble").contains(own.name())) {
-            settings.add(
+            settings.report(
+                    Kind.PLUGIN,
                     key,
                     "the scheme " + own.name() + " is already registered; give the new scheme a different" + " name");
             return;
@@ -108,21 +104,23 @@ final class AuthProviders {
             if (instance instanceof AuthenticationScheme scheme) {
                 return scheme;
             }
-            settings.add(
+            settings.report(
+                    Kind.PLUGIN,
                     key,
                     dependsOnZooKeeper(instance.getClass())
                             ? zooKeeperDependencyError()
                             : "is not an authentication scheme; " + REMEDY);
         } catch (ClassNotFoundException e) {
-            settings.add(key, "class not found; add its jar to the server's class path");
+            settings.report(Kind.PLUGIN, key, "class not found; add its jar to the server's class path");
         } catch (NoClassDefFoundError e) {
             boolean dependsOnZooKeeper = String.valueOf(e.getMessage()).startsWith("org/apache/zookeeper/");
-            settings.add(
+            settings.report(
+                    Kind.PLUGIN,
                     key,
                     dependsOnZooKeeper ? zooKeeperDependencyError() : "depends on a missing class: " + e.getMessage());
         } catch (ReflectiveOperationException e) {
             Throwable cause = e.getCause() == null ? e : e.getCause();
-            settings.add(key, "cannot be instantiated with a public no-argument constructor: " + cause);
+            settings.report(Kind.PLUGIN, key, "cannot be instantiated with a public no-argument constructor: " + cause);
         }
         return null;
     }

@@ -115,7 +115,7 @@ final class ClientKeys {
         @Override
         public Set<String> parse(Key<Set<String>> key, String listed, Settings settings) {
             Set<String> words = new TreeSet<>();
-            String remedy = Syntax.remedyFor(listed);
+
             for (String part : listed.split(",")) {
                 String word = part.strip();
                 if (word.equals("*") || word.length() == WORD_LENGTH) {
@@ -123,10 +123,8 @@ final class ClientKeys {
                 } else if (!word.isEmpty()) {
                     settings.warn(
                             key,
-                            "'" + word + "' is not a four-letter word and is ignored"
-                                    + (remedy.isEmpty() && !TrailingComment.isIn(listed)
-                                            ? "; separate words with commas, or use * to allow all"
-                                            : remedy));
+                            "'" + word
+                                    + "' is not a four-letter word and is ignored; separate words with commas, without quotes, or use * to allow all");
                 }
             }
             return words;

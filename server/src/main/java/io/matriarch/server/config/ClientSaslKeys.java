@@ -113,19 +113,19 @@ final class ClientSaslKeys {
             }
         }
         if (file.isRegularFile() && file.sectionNames().isEmpty()) {
-            settings.warn(JaasFile.OPTION, "the file has no sections; " + required);
+            settings.warn(JaasFile.OPTION, "the file has no sections with a login module; " + required);
         }
         String quorum = settings.get(QuorumSaslKeys.SERVER_SECTION);
         for (String name : file.sectionNames()) {
-            if (name.equals(section)) {
-                settings.warn(JaasFile.OPTION, "section " + name + " has no login module, so no client can log in");
-            } else if (!name.equals(quorum) && KeySpelling.distance(name.toLowerCase(Locale.ROOT), "server") <= 1) {
+            if (name.equals(quorum) || name.matches("Client|QuorumLearner|Kafka.*")) {
+                continue;
+            }
+            if (KeySpelling.distance(name.toLowerCase(Locale.ROOT), "server", 1) >= 0) {
                 settings.add(
                         JaasFile.OPTION,
-                        "section " + name + " would be ignored, so no client could log in; rename it to " + section);
-            } else if (!name.equals(quorum)
-                    && !name.contains("Kafka")
-                    && file.credentials().hasUsers(name)) {
+                        "section " + name + " would be ignored, so no client could log in; rename it to " + section
+                                + Syntax.remedyFor(name));
+            } else if (!name.contains("Kafka") && file.credentials().hasUsers(name)) {
                 settings.warn(
                         JaasFile.OPTION,
                         "the users in section " + name + " cannot log in; rename it to " + section + ", or set "

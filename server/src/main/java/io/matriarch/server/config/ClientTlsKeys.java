@@ -1,6 +1,7 @@
 package io.matriarch.server.config;
 
 import io.matriarch.server.config.Key.Feature;
+import io.matriarch.server.config.Problem.Kind;
 import io.matriarch.wire.election.HostPort;
 import org.jspecify.annotations.Nullable;
 
@@ -62,7 +63,7 @@ final class ClientTlsKeys {
         }
         if (!settings.get(SSL_AUTH_PROVIDER).equals("x509")) {
             settings.refuse(
-                    Restriction.PLUGIN,
+                    Kind.PLUGIN,
                     SSL_AUTH_PROVIDER,
                     "must be x509 or unset: certificates are validated only against" + " ssl.trustStore");
         }

@@ -2,15 +2,11 @@ package io.matriarch.server.config;
 
 import io.matriarch.server.config.ConfigLine.Effect;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Matches errors and warnings to the settings that caused them. A message about a setting starts with that setting's text, so each message
- * belongs to one line, to one JVM option, or to neither.
- */
+/** Builds the report of {@code --check}. Each problem belongs to one line, to one JVM option, or to neither. */
 final class ConfigCheckBuilder {
     /** Keys that are reported even when unset, because their defaults can surprise operators. */
     private static final List<Key<?>> WORTH_KNOWING = List.of(
@@ -25,56 +21,49 @@ final class ConfigCheckBuilder {
 
     private final Settings settings;
     private final ServerConfig config;
-    private final Collection<String> options;
-    private final List<String> problems;
-    private final List<String> warnings;
+    private final List<Problem> problems;
+    private final List<Problem> warnings;
 
     /**
      * Creates the matcher.
      *
      * @param config the parsed configuration, which must not be used to start a server if there are errors
      */
-    ConfigCheckBuilder(Settings settings, ServerConfig config, Collection<String> options) {
+    ConfigCheckBuilder(Settings settings, ServerConfig config) {
         this.settings = settings;
         this.config = config;
-        this.options = options;
-        this.problems = new ArrayList<>(settings.orderedProblems());
-        this.warnings = new ArrayList<>(settings.shownWarnings());
+        this.problems = settings.errors();
+        this.warnings = settings.warnings();
     }
 
-    ConfigCheck check(int exitCode) {
+    ConfigCheck check() {
+        int exitCode = ConfigException.exitCodeOf(problems);
         List<ConfigLine> lines = new ArrayList<>();
         for (Setting setting : settings.lines()) {
             lines.add(lineOf(setting));
         }
         List<ConfigLine> flags = new ArrayList<>();
-        options.stream().sorted().forEach(name -> {
-            ConfigLine line = optionOf(name);
+        for (Setting option : settings.options()) {
+            ConfigLine line = optionOf(option);
             if (line != null) {
                 flags.add(line);
             }
-        });
+        }
         return new ConfigCheck(
                 settings.file(),
                 lines,
                 flags,
                 exitCode == 0 ? defaults() : List.of(),
-                problems,
-                warnings,
+                Problem.texts(problems),
+                Problem.texts(warnings),
                 exitCode == 0 ? Optional.of(config) : Optional.empty(),
                 exitCode);
     }
 
     private ConfigLine lineOf(Setting setting) {
         String key = setting.key();
-        String before = setting.problem("");
-        if (key.equals(ConfigFile.MALFORMED)) {
-            String place = setting.file() + ":" + setting.line() + ": ";
-            String what = removeFindings(problems, place);
-            return new ConfigLine(setting.file(), setting.line(), "", "", Effect.REFUSED, what == null ? "" : what);
-        }
-        String problem = removeFindings(problems, before);
-        String warning = removeFindings(warnings, before);
+        String problem = removeFindings(problems, setting);
+        String warning = removeFindings(warnings, setting);
         boolean isRead = ConfigKeys.isSupported(key) || ConfigKeys.isMembership(key);
         Setting counting = settings.line(key);
         Effect effect = Effect.USED;
@@ -97,24 +86,15 @@ final class ConfigCheckBuilder {
             meaning = effectOf(key);
         }
         return new ConfigLine(
-                setting.file(),
-                setting.line(),
-                Excerpt.ofValue(key),
-                Excerpt.ofValue(Secrets.shown(key, setting.value())),
-                effect,
-                Secrets.shownMessage(setting.value(), meaning));
+                setting.file(), setting.line(), setting.shownKey(), setting.shownValue(), effect, meaning);
     }
 
     /** Returns null for an option that does not affect the server. */
-    private @Nullable ConfigLine optionOf(String name) {
-        String value = settings.systemProperty(name);
-        if (value == null) {
-            return null;
-        }
+    private @Nullable ConfigLine optionOf(Setting option) {
+        String name = option.key();
         String key = name.startsWith(Settings.PREFIX) ? name.substring(Settings.PREFIX.length()) : "";
-        String before = Settings.optionText(name, value, "");
-        String problem = removeFindings(problems, before);
-        String warning = removeFindings(warnings, before);
+        String problem = removeFindings(problems, option);
+        String warning = removeFindings(warnings, option);
         Effect effect;
         String meaning;
         if (problem != null) {
@@ -135,7 +115,7 @@ final class ConfigCheckBuilder {
         } else {
             return null;
         }
-        return new ConfigLine(null, 0, name, Excerpt.ofValue(Secrets.shown(name, value)), effect, meaning);
+        return new ConfigLine(null, 0, option.shownKey(), option.shownValue(), effect, meaning);
     }
 
     private List<ConfigLine> defaults() {
@@ -153,7 +133,7 @@ final class ConfigCheckBuilder {
     }
 
     private String effectOf(String key) {
-        return Secrets.shownText(ConfigKeys.effectOf(key, config));
+        return Excerpt.ofMessage(ConfigKeys.effectOf(key, config));
     }
 
     /** The JAAS option has no explanation, and is listed only if it causes an error or a warning. */
@@ -165,15 +145,13 @@ final class ConfigCheckBuilder {
     }
 
     /** Removes and returns the {@code findings} about one setting, or returns null if there are none. */
-    private static @Nullable String removeFindings(List<String> findings, String before) {
-        List<String> found = new ArrayList<>();
-        findings.removeIf(finding -> {
-            boolean isAbout = finding.startsWith(before);
-            if (isAbout) {
-                found.add(finding.substring(before.length()));
-            }
-            return isAbout;
-        });
+    private static @Nullable String removeFindings(List<Problem> findings, Setting setting) {
+        List<String> found = findings.stream()
+                .filter(finding -> finding.isAbout(setting))
+                .map(Problem::meaning)
+                .distinct()
+                .toList();
+        findings.removeIf(finding -> finding.isAbout(setting));
         return found.isEmpty() ? null : String.join("; ", found);
     }
 }

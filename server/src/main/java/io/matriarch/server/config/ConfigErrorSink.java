@@ -1,22 +1,24 @@
 package io.matriarch.server.config;
 
-/** Collects configuration errors. */
+import io.matriarch.server.config.Problem.Kind;
+
+/** Collects the problems of a configuration. */
 @FunctionalInterface
 interface ConfigErrorSink {
-    /** Reports an error for {@code key}, spelled as in zoo.cfg. {@code text} says what is allowed. */
-    void add(String key, String text);
+    /** Reports a problem with {@code key}, spelled as in zoo.cfg. {@code detail} says what is allowed, and quotes no secret. */
+    void report(Kind kind, String key, String detail);
 
-    default void add(Key<?> key, String text) {
-        add(key.name(), text);
+    /** Reports an error. */
+    default void add(String key, String detail) {
+        report(Kind.INVALID, key, detail);
     }
 
-    /** Reports a probable mistake with which ZooKeeper runs. It is an error only in a configuration that is built in code. */
-    default void addProbableMistake(String key, String text) {
-        add(key, text);
+    default void add(Key<?> key, String detail) {
+        add(key.name(), detail);
     }
 
-    /** Reports an error in the state of a directory. Such errors have their own exit code. */
-    default void addDirectory(Key<?> key, String text) {
-        add(key, text);
+    /** Reports an error in the state of a directory. */
+    default void addDirectory(Key<?> key, String detail) {
+        report(Kind.DIRECTORY, key.name(), detail);
     }
 }

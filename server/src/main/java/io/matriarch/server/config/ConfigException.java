@@ -1,5 +1,6 @@
 package io.matriarch.server.config;
 
+import io.matriarch.server.config.Problem.Kind;
 import java.util.List;
 
 /** Thrown when a configuration is invalid. {@link #problems} lists every error found, and the message the first 20. */
@@ -12,15 +13,18 @@ public final class ConfigException extends RuntimeException {
     private final List<String> problems;
     private final int exitCode;
 
-    /**
-     * Creates the exception.
-     *
-     * @param isOnlyDirectories whether unusable directories are the only errors
-     */
-    ConfigException(String what, List<String> problems, boolean isOnlyDirectories) {
-        super(textOf(what, problems));
-        this.problems = List.copyOf(problems);
-        this.exitCode = isOnlyDirectories ? EXIT_DATA_DIRECTORY : EXIT_INVALID;
+    ConfigException(String what, List<Problem> errors) {
+        super(textOf(what, Problem.texts(errors)));
+        this.problems = Problem.texts(errors);
+        this.exitCode = exitCodeOf(errors);
+    }
+
+    /** Returns 0 if there are no errors. */
+    static int exitCodeOf(List<Problem> errors) {
+        if (errors.isEmpty()) {
+            return 0;
+        }
+        return errors.stream().allMatch(error -> error.kind() == Kind.DIRECTORY) ? EXIT_DATA_DIRECTORY : EXIT_INVALID;
     }
 
     /** Returns one line per error, with the file, line, key, value and what is allowed. The list is never empty. */

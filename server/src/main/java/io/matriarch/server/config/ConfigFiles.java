@@ -1,9 +1,14 @@
 package io.matriarch.server.config;
 
 import io.matriarch.keys.internal.FileLimit;
+import io.matriarch.server.config.Problem.Kind;
+import io.matriarch.storage.PropertiesFile;
+import io.matriarch.storage.PropertiesFile.Entry;
 import io.matriarch.storage.TextFiles;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Reads zoo.cfg and its optional dynamic configuration file, and classifies each key as supported, ignored or unknown. */
@@ -30,59 +35,58 @@ final class ConfigFiles {
     }
 
     private boolean readFile(Path file, boolean isDynamic) {
-        List<Setting> read;
+        List<Entry> entries;
         try {
-            List<Setting> all = ConfigFile.read(file, settings.read(file, FileLimit.SETTINGS));
-            read = ConfigLimits.examined(file.toString(), all);
-            if (read.size() < all.size()) {
-                settings.warnings()
-                        .add(file + ": " + (all.size() - read.size()) + " lines have no effect, because later lines"
-                                + " set the same keys; remove them");
+            // Compat: ZooKeeper reads the file as Latin-1. Only a file with a byte order mark is decoded differently.
+            String text = TextFiles.decode(settings.read(file, FileLimit.SETTINGS), StandardCharsets.ISO_8859_1);
+            ConfigLimits.checkLines(text);
+            List<Entry> all = new ArrayList<>();
+            for (Entry entry : PropertiesFile.parse(text)) {
+                if (entry.type() != PropertiesFile.Type.COMMENT) {
+                    all.add(entry);
+                }
+            }
+            entries = ConfigLimits.examined(all);
+            if (entries.size() < all.size()) {
+                settings.report(
+                        Kind.WARNING,
+                        file,
+                        0,
+                        (all.size() - entries.size())
+                                + " lines have no effect, because later lines set the same keys; remove them");
             }
         } catch (ConfigLimits.ExceededException e) {
-            settings.problems().add(String.valueOf(e.getMessage()));
+            settings.report(Kind.INVALID, file, e.line, String.valueOf(e.getMessage()));
             return false;
         } catch (IOException e) {
-            settings.problems().add(file + ": cannot be read: " + TextFiles.describeReadError(e));
+            settings.report(Kind.INVALID, file, 0, "cannot be read: " + TextFiles.describeReadError(e));
             return false;
         }
-        for (Setting setting : read) {
-            Setting plain = ConfigKeys.isMembership(setting.key()) ? setting.withPlainNumber() : setting;
-            settings.addLine(plain);
-            take(plain, isDynamic);
+        for (Entry entry : entries) {
+            if (entry.type() == PropertiesFile.Type.MALFORMED) {
+                settings.report(Kind.INVALID, file, entry.line(), PropertiesFile.INVALID_ESCAPE);
+            }
+        }
+        for (Setting setting : Setting.listOf(file.toString(), entries)) {
+            take(
+                    settings.addLine(ConfigKeys.isMembership(setting.key()) ? setting.withPlainNumber() : setting),
+                    isDynamic);
         }
         return true;
     }
 
     private void take(Setting setting, boolean isDynamic) {
-        String key = setting.key();
-        if (key.equals(ConfigFile.MALFORMED)) {
-            settings.problems()
-                    .add(setting.file() + ":" + setting.line() + ": " + Secrets.shownLine(setting.value())
-                            + ": a \\u must be followed by four hexadecimal digits");
-        } else if (ConfigKeys.isMembership(key)) {
+        if (ConfigKeys.isMembership(setting.key())) {
             settings.addMember(setting);
         } else if (isDynamic) {
-            settings.problems()
-                    .add(setting.problem("a dynamic configuration file can contain only server., group and weight keys"
-                            + KeyAdvice.forMemberLine(key)));
-        } else if (ConfigKeys.isSupported(key)) {
+            settings.report(
+                    Kind.INVALID,
+                    setting,
+                    "a dynamic configuration file can contain only server., group and weight keys");
+        } else if (ConfigKeys.isSupported(setting.key())) {
             settings.add(setting);
         } else {
-            warn(setting);
-        }
-    }
-
-    /** Reports a setting that has no effect. {@link NearMisses} turns the warning into an error if the setting is protective. */
-    private void warn(Setting setting) {
-        String key = setting.key();
-        settings.addWithoutEffect(key);
-        if (!IgnoredZooKeeperKeys.isHarmless(key, setting.value())) {
-            settings.warnings().add(setting.problem(KeyAdvice.forLine(setting)));
-            String nearest = KeyAdvice.meantBy(key).stream().findFirst().orElse(null);
-            if (nearest != null && !key.startsWith(Settings.PREFIX) && !ConfigKeys.isJvmOption(nearest)) {
-                settings.addMisspelled(nearest, setting);
-            }
+            settings.addWithoutEffect(setting);
         }
     }
 
@@ -102,7 +106,7 @@ final class ConfigFiles {
         if (settings.memberSettings().isEmpty()) {
             // Deviation: ZooKeeper starts standalone in this case, with the ensemble's data.
             settings.refuse(
-                    Restriction.MEMBERSHIP,
+                    Kind.MEMBERSHIP,
                     EnsembleKeys.DYNAMIC_FILE,
                     "the file lists no servers, which can happen after a full disk; restore it, or copy it from"
                             + " another server");

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,6 +52,7 @@ final class ConfigKeys {
 
     /** The JVM options that are read outside a server's configuration. They are listed here only for advice. */
     private static final List<String> PROCESS_OPTIONS = List.of(
+            "matriarch.home",
             "matriarch.log.level",
             "matriarch.log.format",
             "matriarch.diskWarnPercent",
@@ -123,16 +125,25 @@ final class ConfigKeys {
         return names;
     }
 
-    /** Returns the sorted names that have an effect in zoo.cfg or as a JVM option, without the prefixes. */
-    static SortedSet<String> effective() {
-        SortedSet<String> names = supported();
-        names.addAll(PROCESS_OPTIONS);
-        for (Key<?> key : ALL) {
-            if (key.source() == JVM_OPTION) {
-                names.add(key.name());
-            }
-        }
-        return names;
+    /** Returns the names and prefixes that have an effect in zoo.cfg or as a JVM option. */
+    static List<String> names() {
+        return Stream.concat(BY_NAME.keySet().stream(), PROCESS_OPTIONS.stream())
+                .toList();
+    }
+
+    /** Returns whether Matriarch or ZooKeeper has a key with this name. */
+    static boolean isKnown(String name) {
+        return isSupported(name) || isNumbered(name) || isJvmOption(name) || IgnoredZooKeeperKeys.isListed(name);
+    }
+
+    /** Returns whether the name is a server, group or weight key with a number. */
+    static boolean isNumbered(String name) {
+        return isMembership(name) && name.matches("(server|group|weight)\\.[+-]?\\d+");
+    }
+
+    /** Returns whether {@code -Dzookeeper.name} is one of the options that ZooKeeper's scripts set for its logging configuration. */
+    static boolean isLoggingOption(String name) {
+        return name.matches("\\w*log\\..*|.*logger");
     }
 
     /** Returns whether {@code -Dzookeeper.name} sets the key. */
@@ -157,9 +168,7 @@ final class ConfigKeys {
     /** Returns whether the name works only as a JVM option, {@code -Dname=value}, and not in the file. */
     static boolean isJvmOption(String name) {
         Key<?> key = find(name);
-        return (key != null && key.source() == JVM_OPTION)
-                || PROCESS_OPTIONS.contains(name)
-                || name.startsWith("java.");
+        return (key != null && key.source() == JVM_OPTION) || PROCESS_OPTIONS.contains(name);
     }
 
     private static List<Key<?>> protectiveByFeature() {

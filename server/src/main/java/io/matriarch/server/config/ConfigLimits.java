@@ -1,5 +1,6 @@
 package io.matriarch.server.config;
 
+import io.matriarch.storage.PropertiesFile.Entry;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,20 +21,24 @@ final class ConfigLimits {
 
     private ConfigLimits() {}
 
-    /** Thrown for a file that exceeds a limit. The message starts with the file's name. */
+    /** Thrown for a file that exceeds a limit. */
     static final class ExceededException extends Exception {
         private static final long serialVersionUID = 1L;
 
-        ExceededException(String place, String what, int limit) {
-            super(place + ": " + what + ", but the limit is " + limit
+        /** The line that exceeds the limit; 0 for the whole file. */
+        final int line;
+
+        ExceededException(int line, String what, int limit) {
+            super(what + ", but the limit is " + limit
                     + "; check that this is the right file, and that it is not damaged");
+            this.line = line;
         }
     }
 
-    static void checkLines(String file, String text) throws ExceededException {
+    static void checkLines(String text) throws ExceededException {
         long lines = text.lines().count();
         if (lines > MAX_LINES) {
-            throw new ExceededException(file, "the file has " + lines + " lines", MAX_LINES);
+            throw new ExceededException(0, "the file has " + lines + " lines", MAX_LINES);
         }
     }
 
@@ -41,29 +46,27 @@ final class ConfigLimits {
      * Returns the settings to examine. Compat: a script that appends to the file at each start does not stop ZooKeeper. If keys repeat
      * often, only the last line of each key is examined, which is the one that applies.
      */
-    static List<Setting> examined(String file, List<Setting> settings) throws ExceededException {
-        Map<String, Setting> last = new LinkedHashMap<>();
-        for (Setting setting : settings) {
+    static List<Entry> examined(List<Entry> settings) throws ExceededException {
+        Map<String, Entry> last = new LinkedHashMap<>();
+        for (Entry setting : settings) {
             int length = setting.key().length() + setting.value().length();
             if (length > MAX_SETTING_CHARS) {
                 throw new ExceededException(
-                        file + ":" + setting.line(), "the setting has " + length + " characters", MAX_SETTING_CHARS);
+                        setting.line(), "the setting has " + length + " characters", MAX_SETTING_CHARS);
             }
             last.remove(setting.key());
             last.put(setting.key(), setting);
         }
         long unknown = last.keySet().stream().filter(ConfigLimits::isUnknown).count();
         if (unknown > MAX_UNKNOWN_KEYS) {
-            throw new ExceededException(file, "the file has " + unknown + " unknown keys", MAX_UNKNOWN_KEYS);
+            throw new ExceededException(0, "the file has " + unknown + " unknown keys", MAX_UNKNOWN_KEYS);
         } else if (last.size() > MAX_KEYS) {
-            throw new ExceededException(file, "the file has " + last.size() + " keys", MAX_KEYS);
+            throw new ExceededException(0, "the file has " + last.size() + " keys", MAX_KEYS);
         }
         return settings.size() - last.size() > MAX_REPEATED_LINES ? List.copyOf(last.values()) : settings;
     }
 
     private static boolean isUnknown(String key) {
-        return !ConfigKeys.isSupported(key)
-                && !ConfigKeys.isMembership(key)
-                && !IgnoredZooKeeperKeys.names().contains(key);
+        return !ConfigKeys.isKnown(key) && !ConfigKeys.isMembership(key);
     }
 }

@@ -1,12 +1,15 @@
 package io.matriarch.server.config;
 
 import io.matriarch.core.request.ZnodeConfig;
+import io.matriarch.server.config.Problem.Kind;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.election.HostPort;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -76,8 +79,8 @@ final class ConfigReader {
 
     ServerConfig read() {
         readAll();
-        if (!settings.problems().isEmpty()) {
-            throw refusal();
+        if (settings.hasErrors()) {
+            throw new ConfigException(settings.file().toString(), settings.errors());
         }
         return snapshot();
     }
@@ -85,31 +88,34 @@ final class ConfigReader {
     /** Reads the configuration like {@link #read}, but returns a report for each line instead of throwing. */
     ConfigCheck check() {
         readAll();
-        if (settings.problems().isEmpty()) {
+        if (!settings.hasErrors()) {
             // A start does not wait for these lookups. AddressMonitor logs the same findings.
             ServerConfig config = snapshot();
             AddressReview.of(config, config.members(), hosts)
                     .forEach(finding -> settings.warn(finding.key(), finding.text()));
         }
-        int exitCode = settings.problems().isEmpty() ? 0 : refusal().exitCode();
-        return new ConfigCheckBuilder(settings, snapshot(), options).check(exitCode);
+        return new ConfigCheckBuilder(settings, snapshot()).check();
     }
 
     /** Like {@link #check()}, and also reports the errors of each restriction by its ID. */
     ConfigCheck check(BiConsumer<String, List<String>> refusals) {
         ConfigCheck check = check();
-        settings.refusals().forEach(refusals);
+        Map<String, List<Problem>> errorsById = new TreeMap<>();
+        for (Problem error : settings.errors()) {
+            Restriction restriction = error.kind().restriction;
+            if (restriction != null) {
+                errorsById
+                        .computeIfAbsent(restriction.id(), id -> new ArrayList<>())
+                        .add(error);
+            }
+        }
+        errorsById.forEach((id, errors) -> refusals.accept(id, Problem.texts(errors)));
         return check;
-    }
-
-    private ConfigException refusal() {
-        return new ConfigException(
-                settings.file().toString(), settings.orderedProblems(), settings.isOnlyDirectories());
     }
 
     /** Returns the configuration that has been read so far, which can be invalid. */
     private ServerConfig snapshot() {
-        return new ServerConfig(builder, settings.shownWarnings());
+        return new ServerConfig(builder, Problem.texts(settings.warnings()));
     }
 
     private void readAll() {
@@ -119,17 +125,19 @@ final class ConfigReader {
         }
         Path file = settings.file().toAbsolutePath().normalize();
         builder.source(file, files.version());
-        checkOptions();
+        settings.addOptions(options);
+        new UnreadJvmFlags(settings).check(serverFlags);
 
-        boolean isDataDirRefused = settings.get(DataKeys.DATA_DIR).isEmpty()
-                && !settings.problems().isEmpty();
+        boolean isDataDirRefused = settings.get(DataKeys.DATA_DIR).isEmpty() && settings.hasErrors();
         readData();
         HostPort clientAddress = ClientKeys.address(settings, ClientKeys.CLIENT_PORT, ClientKeys.CLIENT_ADDRESS);
         HostPort secureAddress = ClientTlsKeys.secureAddress(settings);
         readSessions();
         LocalMember own = new LocalMember(settings, hosts, clientAddress, secureAddress);
         Membership membership = readEnsemble(own);
-        ClientTlsSettings clientTls = readClientTls(own.secureAddress());
+        ClientTlsSettings clientTls =
+                settings.withErrorsOf(Kind.SECURITY_SETUP, () -> ClientTlsKeys.tls(settings, own.secureAddress()));
+        builder.clientTls(clientTls);
         readZnodesAndAccess(own.id(), clientTls != null);
         EnsembleKeys.checkReconfig(settings, membership, file.getParent());
         builder.observers(ObserverKeys.observers(settings));
@@ -146,17 +154,7 @@ final class ConfigReader {
 
         ServerConfig config = snapshot();
         ConfigRules.check(config, isDataDirRefused, settings);
-        int first = settings.problems().size();
-        new NearMisses(settings, config).check(options);
-        settings.attribute(Restriction.IGNORED_SECURITY, first);
-    }
-
-    private void checkOptions() {
-        settings.addOptions(options);
-        options.stream().sorted().forEach(settings::checkOption);
-        int first = settings.problems().size();
-        new UnreadJvmFlags(settings).check(serverFlags);
-        settings.attribute(Restriction.IGNORED_SECURITY, first);
+        new NearMisses(settings, config).check();
     }
 
     private void readData() {
@@ -166,14 +164,6 @@ final class ConfigReader {
         DataKeys.checkAutocreate(settings);
         RelativeDirectories.check(settings);
         builder.replication(SyncKeys.replication(settings));
-    }
-
-    private @Nullable ClientTlsSettings readClientTls(@Nullable HostPort secure) {
-        int first = settings.problems().size();
-        ClientTlsSettings tls = ClientTlsKeys.tls(settings, secure);
-        settings.attribute(Restriction.SECURITY_SETUP, first);
-        builder.clientTls(tls);
-        return tls;
     }
 
     private void readSessions() {
@@ -198,17 +188,18 @@ final class ConfigReader {
         Membership membership = new Membership(settings, own);
         builder.membership(membership, own);
         if (membership.isEnsemble()) {
-            int first = settings.problems().size();
-            QuorumTls quorumTls = QuorumTlsKeys.tls(settings);
-            CertificateKeys.checkAuthorization(settings, quorumTls);
-            builder.quorumTls(quorumTls);
-            builder.outgoingQuorumTls(QuorumTlsKeys.separateOutgoingTls(settings));
-            builder.quorumSasl(QuorumSaslKeys.sasl(settings));
-            settings.attribute(Restriction.SECURITY_SETUP, first);
+            settings.withErrorsOf(Kind.SECURITY_SETUP, this::readQuorumSecurity);
         } else {
             warnOfUnusedQuorumSecurity();
         }
         return membership;
+    }
+
+    private ServerConfig.Builder readQuorumSecurity() {
+        QuorumTls quorumTls = QuorumTlsKeys.tls(settings);
+        CertificateKeys.checkAuthorization(settings, quorumTls);
+        builder.outgoingQuorumTls(QuorumTlsKeys.separateOutgoingTls(settings));
+        return builder.quorumTls(quorumTls).quorumSasl(QuorumSaslKeys.sasl(settings));
     }
 
     /** Compat: a standalone server needs neither quorum key stores nor quorum JAAS sections. */
@@ -226,11 +217,11 @@ final class ConfigReader {
         builder.memory(ZnodeKeys.memory(settings));
         ZnodeKeys.checkServerId(settings, self);
         ZnodeKeys.checkMultiRead(settings);
-        int first = settings.problems().size();
-        ClientSasl sasl = ClientSaslKeys.sasl(settings);
-        AuthProviders providers = new AuthProviders(settings, hasClientTls);
-        builder.access(AuthenticationKeys.access(settings, providers, sasl));
-        settings.attribute(Restriction.SECURITY_SETUP, first);
+        ClientSasl sasl = settings.withErrorsOf(Kind.SECURITY_SETUP, () -> ClientSaslKeys.sasl(settings));
+        AuthProviders providers =
+                settings.withErrorsOf(Kind.SECURITY_SETUP, () -> new AuthProviders(settings, hasClientTls));
+        builder.access(
+                settings.withErrorsOf(Kind.SECURITY_SETUP, () -> AuthenticationKeys.access(settings, providers, sasl)));
         builder.superDigest(AuthenticationKeys.superDigest(settings));
         IsolationKeys.checkSuperuser(settings, sasl, hasClientTls);
         builder.znodes(znodes.withSchemes(providers.schemes()));

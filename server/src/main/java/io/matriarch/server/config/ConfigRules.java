@@ -1,5 +1,6 @@
 package io.matriarch.server.config;
 
+import io.matriarch.server.config.Problem.Kind;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.election.HostPort;
@@ -21,10 +22,11 @@ final class ConfigRules {
      * @throws ConfigException listing every invalid value
      */
     static void require(ServerConfig config) {
-        List<String> problems = new ArrayList<>();
-        check(config, false, (key, text) -> problems.add(key + ": " + text));
+        List<Problem> problems = new ArrayList<>();
+        // A configuration that is built in code has no warnings, so a probable mistake is an error too.
+        check(config, false, (kind, key, detail) -> problems.add(new Problem(Kind.INVALID, "", 0, key, null, detail)));
         if (!problems.isEmpty()) {
-            throw new ConfigException("This configuration", problems, false);
+            throw new ConfigException("This configuration", problems);
         }
     }
 

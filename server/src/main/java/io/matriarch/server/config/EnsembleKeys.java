@@ -7,6 +7,7 @@ import static io.matriarch.server.config.Key.Source.MEMBERSHIP;
 
 import io.matriarch.core.zab.Standing;
 import io.matriarch.server.config.Key.Feature;
+import io.matriarch.server.config.Problem.Kind;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -114,9 +115,11 @@ final class EnsembleKeys {
     /** Parses initLimit or syncLimit, which an ensemble requires, and lowers it so that the timeout cannot overflow. */
     static void requireLimit(Settings settings, Key<Integer> key) {
         if (!settings.has(key)) {
-            settings.problems()
-                    .add(settings.file() + ": " + key
-                            + " is missing; an ensemble requires it, as a number of ticks of at least 1");
+            settings.report(
+                    Kind.INVALID,
+                    settings.file(),
+                    0,
+                    key + " is missing; an ensemble requires it, as a number of ticks of at least 1");
         }
         int most = Integer.MAX_VALUE / Math.max(1, settings.parsed(TICK_TIME));
         if (settings.get(key) > most) {
@@ -130,7 +133,7 @@ final class EnsembleKeys {
                 && directory != null
                 && !Files.isWritable(directory)) {
             settings.refuse(
-                    Restriction.RECONFIG_DIRECTORY,
+                    Kind.RECONFIG_DIRECTORY,
                     RECONFIG,
                     "membership changes are saved in " + directory
                             + ", which is not writable by this process; change its owner to the user that runs the server");

@@ -13,7 +13,7 @@ import java.util.List;
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that @hidden applies to classes
 public final class Excerpt {
     private static final int MAX_VALUE_CHARS = 200;
-    private static final int MAX_MESSAGE_CHARS = 900;
+    private static final int MAX_MESSAGE_CHARS = 600;
     private static final int MAX_MESSAGES = 20;
 
     private Excerpt() {}
@@ -33,7 +33,7 @@ public final class Excerpt {
         return withoutMiddle(text, MAX_VALUE_CHARS);
     }
 
-    /** Shortens a message, which starts with its subject and ends with its fix. Mask secrets first. */
+    /** Shortens an explanation, which can quote a long value. */
     static String ofMessage(String text) {
         return withoutMiddle(text, MAX_MESSAGE_CHARS);
     }

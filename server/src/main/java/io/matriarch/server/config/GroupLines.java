@@ -1,9 +1,9 @@
 package io.matriarch.server.config;
 
 import io.matriarch.core.quorum.QuorumGroups;
+import io.matriarch.server.config.Problem.Kind;
 import io.matriarch.wire.ServerId;
 import java.util.Collection;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -21,27 +21,25 @@ final class GroupLines {
     /** The keys of all lines, including server lines that could not be parsed. */
     private final Set<String> keys = new TreeSet<>();
 
-    private final List<String> problems;
-    private final List<String> warnings;
+    private final Settings settings;
     private final Map<ServerId, Setting> groupOf = new TreeMap<>();
     private final SortedMap<Long, Set<ServerId>> groups = new TreeMap<>();
     private final SortedMap<ServerId, Long> weights = new TreeMap<>();
     private boolean isEachGroupRead = true;
+    private int errors;
 
-    GroupLines(Collection<MemberConfig> members, List<String> problems, List<String> warnings) {
+    GroupLines(Collection<MemberConfig> members, Settings settings) {
         members.forEach(member -> this.members.put(member.sid(), member));
-        this.problems = problems;
-        this.warnings = warnings;
+        this.settings = settings;
     }
 
-    /** Returns the groups that these settings define, or null if there are none or they are invalid. Server lines are skipped. */
+    /** Returns the groups that the lines define, or null if there are none or they are invalid. Server lines are skipped. */
     @Nullable
-    QuorumGroups read(Collection<Setting> settings) {
-        int known = problems.size();
+    QuorumGroups read() {
         Setting firstGroup = null;
         Setting firstWeight = null;
-        settings.forEach(setting -> keys.add(setting.key()));
-        for (Setting setting : settings) {
+        settings.memberSettings().forEach(setting -> keys.add(setting.key()));
+        for (Setting setting : settings.memberSettings()) {
             if (setting.key().startsWith("group.")) {
                 firstGroup = firstGroup == null ? setting : firstGroup;
                 readGroup(setting);
@@ -49,14 +47,15 @@ final class GroupLines {
                 firstWeight = firstWeight == null ? setting : firstWeight;
                 readWeight(setting);
             } else if (!setting.key().startsWith("server.")) {
-                problems.add(setting.problem("the key must be group.N or weight.N, where N is a number"
-                        + KeyAdvice.forMemberLine(setting.key())));
+                refuse(setting, "the key must be group.N or weight.N, where N is a number");
             }
         }
         if (firstGroup == null) {
             if (firstWeight != null) {
-                problems.add(firstWeight.problem("has no effect without groups; add group lines that list every"
-                        + " participant, or remove this line"));
+                refuse(
+                        firstWeight,
+                        "has no effect without groups; add group lines that list every"
+                                + " participant, or remove this line");
             }
             return null;
         }
@@ -64,19 +63,21 @@ final class GroupLines {
             checkEveryParticipantIsGrouped(firstGroup);
         }
         QuorumGroups read = new QuorumGroups(groups, weights);
-        if (problems.size() == known && groups.values().stream().allMatch(group -> read.weightOf(group) == 0)) {
-            problems.add(firstGroup.problem("every group has weight 0, so no quorum is possible; give at least one"
-                    + " participant a weight above 0"));
+        if (errors == 0 && groups.values().stream().allMatch(group -> read.weightOf(group) == 0)) {
+            refuse(
+                    firstGroup,
+                    "every group has weight 0, so no quorum is possible; give at least one"
+                            + " participant a weight above 0");
         }
-        return problems.size() == known ? read : null;
+        return errors == 0 ? read : null;
     }
 
     private void readGroup(Setting setting) {
         Long number = numberOf(setting, "group.");
         Set<ServerId> sids = new TreeSet<>();
-        int known = problems.size();
+        int known = errors;
         for (String part : setting.value().replaceFirst(":+$", "").split(":", -1)) {
-            if (problems.size() - known == MAX_PROBLEMS_PER_GROUP) {
+            if (errors - known == MAX_PROBLEMS_PER_GROUP) {
                 isEachGroupRead = false;
                 return;
             }
@@ -86,7 +87,7 @@ final class GroupLines {
                     sids.add(sid);
                 }
             } catch (NumberFormatException e) {
-                problems.add(setting.problem("must be a colon-separated list of server ids, such as 1:2:3"));
+                refuse(setting, "must be a colon-separated list of server ids, such as 1:2:3");
                 isEachGroupRead = false;
                 return;
             }
@@ -100,19 +101,24 @@ final class GroupLines {
         MemberConfig member = members.get(sid);
         Setting earlier = groupOf.putIfAbsent(sid, setting);
         if (!hasLine(sid)) {
-            problems.add(setting.problem(
-                    "there is no line server." + sid + "; add it, or remove " + sid + " from this group"));
+            refuse(setting, "there is no line server." + sid + "; add it, or remove " + sid + " from this group");
         } else if (member != null && !member.isParticipant() && !keys.contains("weight." + sid)) {
             // Compat: ZooKeeper accepts an observer in a group only if it has a weight.
-            problems.add(setting.problem(
-                    "server " + sid + " is an observer and does not vote; remove it from this" + " group"));
+            refuse(setting, "server " + sid + " is an observer and does not vote; remove it from this" + " group");
         } else if (earlier != null) {
-            problems.add(setting.problem("server " + sid + " is already in " + earlier.key() + " on line "
-                    + earlier.line() + "; a server can be in only one group"));
+            refuse(
+                    setting,
+                    "server " + sid + " is already in " + earlier.key() + " on line " + earlier.line()
+                            + "; a server can be in only one group");
         } else {
             return true;
         }
         return false;
+    }
+
+    private void refuse(Setting setting, String detail) {
+        errors++;
+        settings.report(Kind.MEMBERSHIP, setting.key(), detail);
     }
 
     private boolean hasLine(ServerId sid) {
@@ -126,11 +132,11 @@ final class GroupLines {
         }
 
         if (!hasLine(new ServerId(sid))) {
-            warnings.add(setting.problem("there is no line server." + sid + "; add it or remove this line"));
+            settings.report(Kind.WARNING, setting, "there is no line server." + sid + "; add it or remove this line");
         }
         long weight = weightIn(setting.value());
         if (weight < 0) {
-            problems.add(setting.problem("must be a whole number from 0 to " + MAX_WEIGHT));
+            refuse(setting, "must be a whole number from 0 to " + MAX_WEIGHT);
         } else {
             weights.put(new ServerId(sid), weight);
         }
@@ -149,9 +155,11 @@ final class GroupLines {
     private void checkEveryParticipantIsGrouped(Setting firstGroup) {
         for (MemberConfig member : members.values()) {
             if (member.isParticipant() && !groupOf.containsKey(member.sid())) {
-                problems.add(firstGroup.problem("server " + member.sid()
-                        + " is in no group; put every participant in a group, with weight 0 if its vote should not"
-                        + " count"));
+                refuse(
+                        firstGroup,
+                        "server " + member.sid()
+                                + " is in no group; put every participant in a group, with weight 0 if its vote should not"
+                                + " count");
             }
         }
     }
@@ -160,7 +168,7 @@ final class GroupLines {
         try {
             return Long.parseLong(setting.key().substring(prefix.length()));
         } catch (NumberFormatException e) {
-            problems.add(setting.problem("the suffix after '" + prefix + "' must be a number"));
+            refuse(setting, "the suffix after '" + prefix + "' must be a number");
             return null;
         }
     }

@@ -137,9 +137,9 @@ final class IgnoredZooKeeperKeys {
         return EXACT.keySet();
     }
 
-    /** Returns the prefixes of the keys that are listed as families. */
-    static Set<String> prefixes() {
-        return BY_PREFIX.keySet();
+    /** Returns whether the key is listed by its full name, or is obsolete. */
+    static boolean isListed(String key) {
+        return EXACT.containsKey(key) || OBSOLETE.contains(key);
     }
 
     /** Returns whether the setting is obsolete or matches the built-in behavior. */

@@ -119,11 +119,15 @@ final class JaasCredentials {
                         warnings.accept(
                                 describe(section) + " sets " + option + " twice, and only the last value applies");
                     }
+                    if (String.valueOf(value).contains("\uFFFD")) {
+                        warnings.accept(
+                                option + " in " + describe(section) + " is not valid UTF-8; save the file as UTF-8");
+                    }
                 } else if (option.toLowerCase(Locale.ROOT)
                         .replaceFirst("[.-]", "_")
-                        .startsWith(prefix)) {
-                    warnings.accept(option + " in " + describe(section) + " has no effect; write it as " + prefix
-                            + option.substring(prefix.length()));
+                        .contains(prefix)) {
+                    warnings.accept(
+                            option + " in " + describe(section) + " has no effect; retype it as " + prefix + "NAME");
                 }
             });
         }

@@ -4,22 +4,22 @@ import io.matriarch.keys.internal.FileLimit;
 import io.matriarch.storage.TextFiles;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.NoSuchAlgorithmException;
 import java.security.Security;
 import java.security.URIParameter;
-import java.text.ParseException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import javax.security.auth.login.Configuration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Locates and loads the JAAS configuration. A regular file is parsed here and can be reloaded. Anything else, such as a configuration that
+ * Locates and loads the JAAS configuration. The JDK parses it. A regular file can be reloaded. Anything else, such as a configuration that
  * an embedding application installed, comes from the JVM and is read once.
  */
 final class JaasFile {
@@ -36,7 +36,7 @@ final class JaasFile {
         this.sections = sections;
         this.source = source;
         this.credentials =
-                new JaasCredentials(sections, text -> settings.add(key, text), text -> warnOnce(settings, text));
+                new JaasCredentials(sections, text -> settings.add(key, text), text -> settings.warn(OPTION, text));
     }
 
     /**
@@ -53,21 +53,12 @@ final class JaasFile {
             if (file == null) {
                 return new JaasFile(settings, key, jvmConfiguration(option), null);
             }
-            UnaryOperator<String> properties = name -> {
-                String value = settings.systemProperty(name);
-                return value != null ? value : System.getProperty(name);
-            };
-            Source source = new Source(file, FileLimit.SETTINGS.read(file), properties);
-            return new JaasFile(
-                    settings, key, parse(source.content(), properties, text -> warnOnce(settings, text)), source);
+            Source source = new Source(file, FileLimit.SETTINGS.read(file), settings::systemProperty);
+            return new JaasFile(settings, key, parse(source), source);
         } catch (IOException e) {
             problem = TextFiles.describeReadError(e);
-        } catch (ParseException e) {
-            problem = e.getMessage();
         } catch (SecurityException | IllegalArgumentException | NoSuchAlgorithmException e) {
-            // The JVM quotes a token in its parse errors, which could be a password.
-            problem = String.valueOf((e.getCause() == null ? e : e.getCause()).getMessage())
-                    .replaceFirst("(?s), found \\[.*", "");
+            problem = reasonOf(e);
         }
         if (isRequired || option != null) {
             settings.add(key, "the JAAS file " + (option == null ? "" : option + " ") + "cannot be read: " + problem);
@@ -117,19 +108,45 @@ final class JaasFile {
                         "JavaLoginConfig", new URIParameter(Path.of(option).toUri()));
     }
 
-    private static JaasSections parse(byte[] content, UnaryOperator<String> properties, Consumer<String> warnings)
-            throws ParseException {
-        JaasParser parser = new JaasParser(properties);
-        JaasSections sections = parser.parse(content);
-        parser.warnings().forEach(text -> warnings.accept("check the JAAS file: " + text));
-        return sections;
+    /** The JDK reads the file again. The content in {@code source} is only searched. */
+    private static Configuration parse(Source source) throws IOException {
+        String text = new String(source.content(), StandardCharsets.UTF_8);
+        if (!TextFiles.decodeLeniently(source.content()).equals(text)) {
+            // The JDK would read the mark as part of the first section's name, and so lose that section.
+            throw new IOException("it has a byte order mark; save it as UTF-8 without the mark");
+        }
+        // The JDK expands ${name} from this JVM's properties, but a tool checks the file for another JVM.
+        List<String> borrowed = new ArrayList<>();
+        try {
+            for (String name : find("\\$\\{([^{}]+)}", text)) {
+                String value = source.properties().apply(name);
+                if (value != null && System.getProperties().putIfAbsent(name, value) == null) {
+                    borrowed.add(name);
+                }
+            }
+            return Configuration.getInstance(
+                    "JavaLoginConfig", new URIParameter(source.file().toUri()));
+        } catch (NoSuchAlgorithmException | IllegalArgumentException e) {
+            throw new IOException(reasonOf(e));
+        } finally {
+            borrowed.forEach(System::clearProperty);
+        }
     }
 
-    /** Client and quorum authentication load the file separately, and find the same doubtful parts. */
-    private static void warnOnce(Settings settings, String text) {
-        if (settings.warnings().stream().noneMatch(warning -> warning.endsWith(text))) {
-            settings.warn(OPTION, text);
-        }
+    /** The JDK's message quotes a token, which can be a password. Only its line number is safe to use. */
+    private static String reasonOf(Exception failure) {
+        String message = String.valueOf((failure.getCause() == null ? failure : failure.getCause()).getMessage());
+        List<String> line = find("^Configuration Error:\\s+Line ([\\d,]+):", message);
+        return (line.isEmpty() ? "the JVM cannot load it" : "syntax error in line " + line.get(0))
+                + "; check its double quotes, semicolons and // comments, that no section is repeated, and that each ${property} is set";
+    }
+
+    private static List<String> find(String pattern, String text) {
+        return Pattern.compile(pattern)
+                .matcher(text)
+                .results()
+                .map(found -> found.group(1))
+                .toList();
     }
 
     /** Returns the content at startup. It reports errors and warnings to the settings. */
@@ -137,11 +154,15 @@ final class JaasFile {
         return credentials;
     }
 
-    /** Returns the names of all sections in order, or an empty list if the JVM loaded the configuration. */
+    /** Returns the sorted names of the sections that have a login module; empty unless the configuration is a regular file. */
     List<String> sectionNames() {
-        return sections instanceof JaasSections parsed
-                ? parsed.names().stream().sorted().toList()
-                : List.of();
+        // The JDK cannot list the sections, so each word of the file is looked up.
+        String text = source == null ? "" : new String(source.content(), StandardCharsets.UTF_8);
+        return find("([^\\s{};=\"'/]+)", text).stream()
+                .distinct()
+                .filter(credentials::has)
+                .sorted()
+                .toList();
     }
 
     /** Returns whether the configuration was parsed from a regular file. */
@@ -165,14 +186,14 @@ final class JaasFile {
             List<String> warnings = new ArrayList<>();
             try {
                 JaasCredentials changed = new JaasCredentials(
-                        parse(content, source.properties(), warnings::add), errors::add, warnings::add);
+                        parse(new Source(source.file(), content, source.properties())), errors::add, warnings::add);
                 T result = reader.apply(changed);
                 if (errors.isEmpty()) {
                     names.forEach(name -> changed.checkSameKerberos(name, credentials));
                 }
                 return new ReloadableJaas.Loaded<>(result, errors, warnings);
-            } catch (ParseException e) {
-                return new ReloadableJaas.Loaded<>(null, List.of(String.valueOf(e.getMessage())), warnings);
+            } catch (IOException e) {
+                return new ReloadableJaas.Loaded<>(null, List.of(TextFiles.describeReadError(e)), warnings);
             }
         });
     }

@@ -1,32 +1,39 @@
 package io.matriarch.server.config;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.commons.text.similarity.DamerauLevenshteinDistance;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the real keys that are nearest to an unknown key. Suggestions, the masking of secrets and the refusal of mistyped protective
- * settings all use this one measure. It disregards case, punctuation, invisible characters and the prefixes of JVM options and environment
- * variables. It counts typing errors and missing or extra leading parts.
+ * Finds the real key that an unknown key stands for. Suggestions and the refusal of mistyped protective settings use this one measure. It
+ * disregards case, punctuation, invisible characters and the prefixes of JVM options and environment variables. It counts typing errors and
+ * missing or extra leading parts.
  */
 final class KeySpelling {
     private static final int MISSING_PREFIX = 1;
+
     /** The cost of one dropped, added, replaced or swapped letter. */
     private static final int EDIT = 2;
 
     private static final int EXTRA_PREFIX = 3;
-    /** An ignored family takes any suffix, so a key that is listed by its full name is more likely. */
-    private static final int IGNORED_FAMILY = 5;
-
     private static final int UNRELATED = Integer.MAX_VALUE;
     private static final int LONGEST_KEY = 200;
 
     /** The prefixes of JVM options and environment variables, including common misspellings of "zookeeper". */
     private static final Pattern PREFIXES = Pattern.compile("^(d?(zo+ke*p+e?r|zoocfg|zoo|zk))+");
+
+    /** The letters of a JVM option that is meant for the server, although it lacks ZooKeeper's prefix. */
+    private static final Pattern OWN_OPTION =
+            Pattern.compile("^(matriarch|jute|znode|readonlymode|javasecurityauth)|loginconf|maxbuffer$|onlymode");
+
+    private static final Pattern NOT_LETTERS = Pattern.compile("[^a-zA-Z0-9]+");
 
     /** Keys of Kafka's ZooKeeper client that resemble ZooKeeper's own. Kafka's files and processes can contain both kinds. */
     private static final Set<String> KAFKA_KEYS =
@@ -34,287 +41,169 @@ final class KeySpelling {
 
     private KeySpelling() {}
 
-    /**
-     * A real key, and its distance from the typed key.
-     *
-     * @param name the full name; for a family such as {@code server.}, it includes the typed suffix or a placeholder
-     */
-    record Match(String name, int cost) {
-        /** Returns whether the keys differ by one typing error at most, or by a missing prefix. */
-        boolean isNear() {
-            return cost <= EDIT;
-        }
-
-        boolean hasExtraPrefix() {
-            return cost == EXTRA_PREFIX;
-        }
+    /** Returns the edit distance, in which a swap counts as one edit, or -1 if it is above {@code limit}. */
+    static int distance(String from, String to, int limit) {
+        return new DamerauLevenshteinDistance(limit).apply(from, to);
     }
 
-    /** Returns the real keys that are equally near to {@code key}, the least qualified first. Empty if no key is similar. */
-    static List<Match> nearest(String key) {
-        List<Match> nearest = new ArrayList<>();
-        if (key.length() > LONGEST_KEY) {
-            return nearest;
+    /** Returns the keys that are equally near to {@code key}. Empty if none is similar, or if ZooKeeper has that key. */
+    static List<String> nearest(String key) {
+        String name = Settings.withoutPrefix(key);
+        if (key.length() > LONGEST_KEY || IgnoredZooKeeperKeys.isListed(name)) {
+            return List.of();
         }
+        // ZooKeeper repeats some names below another prefix, for another port.
+        boolean isInFamily = IgnoredZooKeeperKeys.meaningOf(name) != null;
+        int least = isInFamily ? 2 * EDIT : UNRELATED - 1;
+        List<String> nearest = new ArrayList<>();
         Typed typed = new Typed(key);
         for (RealKey real : RealKey.ALL) {
-            Match match = real.isFamily ? typed.matchFamily(real) : new Match(real.name, typed.costOf(real));
-            int least = nearest.isEmpty() ? UNRELATED - 1 : nearest.get(0).cost();
-            if (match.cost() < least) {
-                nearest.clear();
-            }
-            if (match.cost() <= least && !nearest.contains(match)) {
-                nearest.add(match);
-            }
-        }
-        nearest.sort(Comparator.comparingInt(match -> depthOf(match.name())));
-        // Of the keys that the typed key ends with, the longest explains the most.
-        boolean hasExtraPrefix = !nearest.isEmpty() && nearest.get(0).hasExtraPrefix();
-        return hasExtraPrefix ? List.of(nearest.get(nearest.size() - 1)) : nearest;
-    }
-
-    /** Returns the number of dots in a key. */
-    static int depthOf(String name) {
-        return name.length() - name.replace(".", "").length();
-    }
-
-    /** Returns whether a system property without ZooKeeper's prefix seems to be meant for the server, and not for other code. */
-    static boolean isForServer(String property) {
-        String letters = letters(property);
-        if (property.startsWith("matriarch.")
-                || property.startsWith("java.security.auth")
-                || PREFIXES.matcher(letters).find()
-                || (ConfigKeys.isSupported(property) && !property.equals("ssl.protocol"))) {
-            return true;
-        }
-        for (String option : RealKey.OPTIONS) {
-            if (editCost(letters, option, 1) != UNRELATED) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    /** Returns whether the key belongs to Kafka's ZooKeeper client. */
-    static boolean isKafkaKey(String key) {
-        return KAFKA_KEYS.contains(key);
-    }
-
-    /** Returns the protective key that an unsupported key in zoo.cfg resembles closely enough to prevent startup, or null. */
-    static @Nullable Key<?> ofFileKey(String key) {
-        List<Match> nearest = isKafkaKey(key) ? List.of() : nearest(key);
-        // ZooKeeper repeats some names below another prefix, for another port.
-        boolean isInFamily = IgnoredZooKeeperKeys.meaningOf(key.replaceFirst("^zookeeper\\.", "")) != null;
-        for (Key<?> candidate : ConfigKeys.protective()) {
-            for (Match match : nearest) {
-                boolean isClose = match.hasExtraPrefix()
-                        ? !isInFamily
-                        : match.cost() <= EDIT * tolerance(letters(candidate.name()));
-                if (isClose && candidate.equals(ConfigKeys.find(match.name()))) {
-                    return candidate;
+            int cost = real.name.endsWith(".") ? typed.costOfFamily(real) : typed.costOf(real);
+            if (cost <= least && !(isInFamily && cost == EXTRA_PREFIX)) {
+                if (cost < least) {
+                    nearest.clear();
+                    least = cost;
                 }
+                nearest.add(real.name);
             }
         }
-        return null;
+        // Of the keys that the typed key ends with, the longest explains the most.
+        return least == EXTRA_PREFIX
+                ? List.of(Collections.max(nearest, Comparator.comparingInt(String::length)))
+                : nearest;
     }
 
-    /** Returns the protective key that a system property resembles without being a working option, or null. */
-    static @Nullable Key<?> ofProperty(String name) {
-        boolean isWorking = name.startsWith(Settings.PREFIX)
-                ? ConfigKeys.isSupported(name.substring(Settings.PREFIX.length()))
-                : name.equals(JaasFile.OPTION);
-        return isWorking || !isForServer(name) ? null : ofFileKey(name);
+    /** Returns the nearest key that has an effect, or null. */
+    static @Nullable String suggestion(String key) {
+        return nearest(key).stream()
+                .filter(name -> !IgnoredZooKeeperKeys.isListed(name))
+                .min(Comparator.comparingInt(String::length))
+                .orElse(null);
     }
 
-    /** Returns the protective key that {@code text} ends with, or null. */
-    static @Nullable Key<?> atEndOf(String text) {
-        Key<?> found = null;
-        for (Key<?> candidate : ConfigKeys.protective()) {
-            boolean isMatch =
-                    text.endsWith(candidate.name()) || (candidate.isPrefix() && text.contains(candidate.name()));
-            if (isMatch
-                    && (found == null
-                            || candidate.name().length() > found.name().length())) {
-                found = candidate;
-            }
+    /** Returns the protective key that an unsupported key resembles, or null. */
+    static @Nullable Key<?> protectiveKey(String key) {
+        List<String> nearest = KAFKA_KEYS.contains(key) ? List.of() : nearest(key);
+        return ConfigKeys.protective().stream()
+                .filter(candidate -> nearest.contains(candidate.name()))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Returns whether a system property seems to be meant for the server, and does not work under this name. */
+    static boolean isUnreadOption(String property) {
+        if (property.startsWith(Settings.PREFIX)) {
+            String key = Settings.withoutPrefix(property);
+            // Compat: in a program that embeds the server, ZooKeeper's parser copies the server lines into the
+            // system properties.
+            return !ConfigKeys.isSupported(key)
+                    && !ConfigKeys.isNumbered(key)
+                    && !ConfigKeys.isLoggingOption(key)
+                    && !KAFKA_KEYS.contains(property);
         }
-        return found;
+        String letters = letters(property);
+        return !ConfigKeys.isUnprefixedOption(property)
+                && (PREFIXES.matcher(letters).find()
+                        || OWN_OPTION.matcher(letters).find()
+                        || (ConfigKeys.isSupported(property) && !property.equals("ssl.protocol")));
     }
 
-    /** Returns the number of typing errors that leave no doubt: one in a short key, and up to three in a long one. */
-    private static int tolerance(String letters) {
-        return letters.length() < 12 ? 1 : letters.length() < 24 ? 2 : 3;
+    /** Explains a setting that the server does not read. The advice names a key that has an effect, in a place where it is read. */
+    static String advice(Setting unread) {
+        String meant = suggestion(unread.key());
+        if (meant == null) {
+            String meaning = IgnoredZooKeeperKeys.meaningOf(unread.name());
+            return meaning == null ? "is unknown and has no effect; check the spelling" : "has no effect: " + meaning;
+        }
+        boolean isRightPlace = unread.isOption() ? ConfigKeys.isPrefixedOption(meant) : !ConfigKeys.isJvmOption(meant);
+        return isRightPlace && !meant.equals(unread.name())
+                ? "is unknown and has no effect; did you mean " + (unread.isOption() ? Settings.PREFIX : "")
+                        + withPlaceholder(meant) + "?"
+                : "has no effect; " + remedy(meant, unread.isOption());
+    }
+
+    /** Says how to set the key {@code name} so that it is read, preferably in the place that the user chose. */
+    static String remedy(String name, boolean isOption) {
+        if (ConfigKeys.isJvmOption(name)) {
+            return "pass it to the JVM as -D" + name;
+        } else if (!isOption) {
+            return "write the key as " + withPlaceholder(name);
+        }
+        return ConfigKeys.isPrefixedOption(name)
+                ? "write the option as -D" + Settings.PREFIX + withPlaceholder(name)
+                : "set " + withPlaceholder(name) + " in the configuration file";
+    }
+
+    private static String withPlaceholder(String name) {
+        return name.endsWith(".") ? name + (ConfigKeys.isMembership(name) ? "N" : "NAME") : name;
     }
 
     /** Returns the ASCII letters and digits of a key, in lowercase. */
     private static String letters(String key) {
-        StringBuilder letters = new StringBuilder();
-        for (int i = 0; i < key.length(); i++) {
-            if (isLetter(key.charAt(i))) {
-                letters.append(Character.toLowerCase(key.charAt(i)));
-            }
-        }
-        return letters.toString();
+        return NOT_LETTERS.matcher(key).replaceAll("").toLowerCase(Locale.ROOT);
     }
 
-    private static boolean isLetter(char c) {
-        return c < 0x80 && Character.isLetterOrDigit(c);
+    /** Returns the letters after each separator. */
+    private static List<String> tails(String key, Pattern separator) {
+        return separator
+                .matcher(key)
+                .results()
+                .map(found -> letters(key.substring(found.end())))
+                .toList();
     }
 
-    /** The lengths rule out most pairs cheaply. */
-    private static int editCost(String from, String to, int mostEdits) {
-        int edits = Math.abs(from.length() - to.length()) > mostEdits ? UNRELATED : distance(from, to);
-        return edits <= mostEdits ? EDIT * edits : UNRELATED;
-    }
+    /** A key of Matriarch or ZooKeeper. A name that ends in a dot is a family, which takes a suffix. */
+    private record RealKey(String name, String letters, List<String> tails) {
+        private static final Pattern DOT = Pattern.compile("\\.(?=.)");
 
-    /** Returns the edit distance between two strings. Swapping two adjacent characters counts as one edit. */
-    static int distance(String from, String to) {
-        int[] older = new int[to.length() + 1];
-        int[] previous = new int[to.length() + 1];
-        for (int j = 0; j <= to.length(); j++) {
-            previous[j] = j;
-        }
-        for (int i = 1; i <= from.length(); i++) {
-            int[] row = new int[to.length() + 1];
-            row[0] = i;
-            for (int j = 1; j <= to.length(); j++) {
-                int changed = previous[j - 1] + (from.charAt(i - 1) == to.charAt(j - 1) ? 0 : 1);
-                row[j] = Math.min(changed, 1 + Math.min(previous[j], row[j - 1]));
-                if (i > 1
-                        && j > 1
-                        && from.charAt(i - 1) == to.charAt(j - 2)
-                        && from.charAt(i - 2) == to.charAt(j - 1)) {
-                    row[j] = Math.min(row[j], older[j - 2] + 1);
-                }
-            }
-            older = previous;
-            previous = row;
-        }
-        return previous[to.length()];
-    }
+        static final List<RealKey> ALL = Stream.concat(
+                        ConfigKeys.names().stream(), IgnoredZooKeeperKeys.names().stream())
+                .map(name -> new RealKey(name, KeySpelling.letters(name), KeySpelling.tails(name, DOT)))
+                .toList();
 
-    /** A key of Matriarch or ZooKeeper, or a family of keys with a common prefix. */
-    private static final class RealKey {
-        private static final List<RealKey> ALL = new ArrayList<>();
-        /** The letters of the JVM options that have no {@code zookeeper.} prefix. */
-        private static final List<String> OPTIONS = new ArrayList<>();
-
-        static {
-            for (String name : ConfigKeys.effective()) {
-                ALL.add(new RealKey(name, false, true));
-                if (ConfigKeys.isJvmOption(name)) {
-                    OPTIONS.add(letters(name));
-                }
-            }
-            for (Key<?> key : ConfigKeys.all()) {
-                if (key.isPrefix()) {
-                    ALL.add(new RealKey(key.name(), true, true));
-                }
-            }
-            for (String name : IgnoredZooKeeperKeys.names()) {
-                ALL.add(new RealKey(name, false, false));
-            }
-            for (String prefix : IgnoredZooKeeperKeys.prefixes()) {
-                ALL.add(new RealKey(prefix, true, false));
-            }
-        }
-
-        final String name;
-        final String letters;
-        final boolean isFamily;
-        final boolean hasEffect;
-        /** The letters after each dot. */
-        final List<String> tails = new ArrayList<>();
-
-        RealKey(String name, boolean isFamily, boolean hasEffect) {
-            this.name = name;
-            this.letters = letters(name);
-            this.isFamily = isFamily;
-            this.hasEffect = hasEffect;
-            for (int dot = name.indexOf('.'); dot >= 0; dot = name.indexOf('.', dot + 1)) {
-                tails.add(letters(name.substring(dot)));
-            }
+        /** Allows the typing errors that leave no doubt: one in a short key, and up to three in a long one. */
+        int editCost(String typed) {
+            int edits = distance(typed, letters, letters.length() < 12 ? 1 : letters.length() < 24 ? 2 : 3);
+            return edits < 0 ? UNRELATED : EDIT * edits;
         }
     }
 
-    /** The readings of a typed key, or of its part before the suffix of a family. */
+    /** A key as the user wrote it. */
     private static final class Typed {
         private final String key;
-        private final Set<String> readings = new LinkedHashSet<>();
-        /** The letters after each separator. */
-        private final List<String> tails = new ArrayList<>();
-
-        private @Nullable List<Typed> stems;
+        private final List<String> readings;
+        private final List<String> tails;
 
         Typed(String key) {
             this.key = key;
-            String bare = PREFIXES.matcher(letters(key)).replaceFirst("");
-            readings.add(letters(key));
-            readings.add(bare);
-            readings.add(bare.replace("connection", "cnxn"));
-            readings.remove("");
-            for (int i = 1; i < key.length(); i++) {
-                if (!isLetter(key.charAt(i))) {
-                    tails.add(letters(key.substring(i)));
-                }
-            }
+            this.readings = readings(key);
+            this.tails = tails(key, NOT_LETTERS);
+        }
+
+        private static List<String> readings(String key) {
+            return Stream.of(letters(key), PREFIXES.matcher(letters(key)).replaceFirst(""))
+                    .distinct()
+                    .toList();
         }
 
         int costOf(RealKey real) {
-            int least = real.hasEffect && tails.contains(real.letters) ? EXTRA_PREFIX : UNRELATED;
+            int least = tails.contains(real.letters) ? EXTRA_PREFIX : UNRELATED;
             for (String reading : readings) {
-                int mostEdits = Math.max(tolerance(real.letters), reading.length() / 4);
-                if (real.isFamily) {
-                    mostEdits = real.letters.length() < 5 ? 0 : tolerance(real.letters);
-                } else if (real.tails.contains(reading)) {
-                    least = Math.min(least, MISSING_PREFIX);
-                }
-                least = Math.min(least, editCost(reading, real.letters, mostEdits));
+                least = Math.min(least, real.editCost(reading));
+                least = Math.min(least, real.tails.contains(reading) ? MISSING_PREFIX : UNRELATED);
             }
             return least;
         }
 
-        Match matchFamily(RealKey family) {
-            boolean isNumbered = ConfigKeys.isMembership(family.name);
-            Match best = new Match(family.name, UNRELATED);
-            for (Typed stem : stems()) {
-                int cost = stem.costOf(family);
-                if (cost == UNRELATED) {
-                    continue;
-                }
-                String suffix = key.substring(stem.key.length()).replaceAll("^[\\W_]+|\\W+$", "");
-                // A family needs a suffix. Without one, only its own name is similar enough.
-                boolean isPossible = suffix.isEmpty()
-                        ? family.hasEffect && cost != EXTRA_PREFIX
-                        : !isNumbered || suffix.matches("\\d+");
-                if (!isPossible) {
-                    continue;
-                }
-                cost += family.hasEffect ? (suffix.isEmpty() && cost == 0 ? MISSING_PREFIX : 0) : IGNORED_FAMILY;
-                if (cost < best.cost()) {
-                    best = new Match(family.name + (suffix.isEmpty() ? (isNumbered ? "N" : "NAME") : suffix), cost);
-                }
+        /** Compares the key without its suffix, which is a number or, except for members, a name. */
+        int costOfFamily(RealKey family) {
+            List<String> stems = new ArrayList<>(readings(key.replaceFirst("\\d+[^a-zA-Z]*$", "")));
+            if (!ConfigKeys.isMembership(family.name)) {
+                stems.addAll(readings(key.replaceFirst("([._-]\\p{Alnum}+|[A-Z][a-z]+)\\W*$", "")));
             }
-            return best;
-        }
-
-        /** Returns the whole key, and its parts before each separator, number and capitalized word. */
-        private List<Typed> stems() {
-            if (stems == null) {
-                stems = new ArrayList<>();
-                for (int i = 1; i < key.length(); i++) {
-                    char before = key.charAt(i - 1);
-                    char c = key.charAt(i);
-                    boolean isBoundary = !isLetter(c)
-                            || (Character.isDigit(c) && !Character.isDigit(before))
-                            || (Character.isUpperCase(c) && Character.isLowerCase(before));
-                    if (isLetter(before) && isBoundary) {
-                        stems.add(new Typed(key.substring(0, i)));
-                    }
-                }
-                stems.add(this);
-            }
-            return stems;
+            int least = stems.stream().mapToInt(family::editCost).min().orElse(UNRELATED);
+            String suffix = ConfigKeys.isMembership(family.name) ? "\\d+" : ".+";
+            return key.matches(".*\\." + Pattern.quote(family.name) + suffix) ? Math.min(least, EXTRA_PREFIX) : least;
         }
     }
 }

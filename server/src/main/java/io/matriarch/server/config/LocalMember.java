@@ -2,6 +2,7 @@ package io.matriarch.server.config;
 
 import io.matriarch.core.quorum.MemberAddress;
 import io.matriarch.keys.internal.FileLimit;
+import io.matriarch.server.config.Problem.Kind;
 import io.matriarch.storage.TextFiles;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.election.HostPort;
@@ -92,11 +93,14 @@ final class LocalMember {
             // Compat: ZooKeeper reads only the first line.
             text = firstLine(file).strip();
         } catch (NoSuchFileException e) {
-            settings.problems().add(file + ": is missing; must contain this server's id, one of " + sids());
+            settings.report(Kind.INVALID, file, 0, "is missing; must contain this server's id, one of " + sids());
             return null;
         } catch (IOException e) {
-            settings.problems()
-                    .add(file + ": cannot be read (" + TextFiles.describeReadError(e)
+            settings.report(
+                    Kind.INVALID,
+                    file,
+                    0,
+                    "cannot be read (" + TextFiles.describeReadError(e)
                             + "); must contain this server's id,"
                             + " one of "
                             + sids());
@@ -106,14 +110,19 @@ final class LocalMember {
         try {
             sid = new ServerId(Long.parseLong(text));
         } catch (NumberFormatException e) {
-            settings.problems()
-                    .add(file + ":1: '" + Excerpt.ofValue(text) + "' is not a number; must be this server's id, one of "
-                            + sids());
+            settings.report(
+                    Kind.INVALID,
+                    file,
+                    1,
+                    "'" + Excerpt.ofValue(text) + "' is not a number; must be this server's id, one of " + sids());
             return null;
         }
         if (settings.line("server." + sid) == null) {
-            settings.problems()
-                    .add(file + ":1: there is no line server." + sid + "; use the id of a server line, one of " + sids()
+            settings.report(
+                    Kind.INVALID,
+                    file,
+                    1,
+                    "there is no line server." + sid + "; use the id of a server line, one of " + sids()
                             + ", or add that line on every server");
         }
         return members.stream()
@@ -204,7 +213,8 @@ final class LocalMember {
                     ClientTlsKeys.SECURE_ADDRESS.name(), secure.host(), "or remove the key to listen on all addresses");
         }
         if (client == null && secure == null) {
-            settings.warnings().add(settings.file() + ": clientPort is missing; no client can connect to this server");
+            settings.report(
+                    Kind.WARNING, settings.file(), 0, "clientPort is missing; no client can connect to this server");
         } else if (client == null) {
             return;
         } else if (own != null && client.equals(own.client())) {

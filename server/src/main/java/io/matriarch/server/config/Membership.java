@@ -3,6 +3,7 @@ package io.matriarch.server.config;
 import io.matriarch.core.quorum.Member;
 import io.matriarch.core.quorum.MemberAddress;
 import io.matriarch.core.quorum.QuorumGroups;
+import io.matriarch.server.config.Problem.Kind;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.election.HostPort;
@@ -59,10 +60,8 @@ final class Membership {
                 readMember(setting);
             }
         }
-        int first = settings.problems().size();
-        groups = new GroupLines(members, settings.problems(), settings.warnings()).read(settings.memberSettings());
+        groups = new GroupLines(members, settings).read();
         checkOnlyId();
-        settings.attribute(Restriction.MEMBERSHIP, first);
         boolean mayBeAlone = settings.get(EnsembleKeys.STANDALONE);
 
         if (settings.memberSettings().isEmpty()) {
@@ -89,7 +88,8 @@ final class Membership {
         Setting last = settings.memberSettings().iterator().next();
         for (Setting line : settings.lines()) {
             if (line.key().equals(last.key()) && !line.value().equals(last.value())) {
-                settings.add(
+                settings.report(
+                        Kind.MEMBERSHIP,
                         last.key(),
                         "this key is already set on line " + line.line()
                                 + ", so this server would run alone; ids must be unique");
@@ -110,20 +110,21 @@ final class Membership {
             }
             checkHosts(setting, member);
             if (member.addresses().size() > 1 && !settings.get(NetworkKeys.MULTI_ADDRESS)) {
-                settings.problems()
-                        .add(setting.problem("multiple addresses separated by | require multiAddress.enabled=true"
-                                + " (and no server older than ZooKeeper 3.6)"));
+                settings.add(
+                        setting.key(),
+                        "multiple addresses separated by | require multiAddress.enabled=true"
+                                + " (and no server older than ZooKeeper 3.6)");
             }
             if (sid.value() < 0 || sid.value() > MAX_SID) {
-                settings.warnings()
-                        .add(setting.problem("ids should be from 0 to " + MAX_SID
-                                + "; two servers whose ids are equal modulo 256 can generate the same session ids"));
+                settings.warn(
+                        setting.key(),
+                        "ids should be from 0 to " + MAX_SID
+                                + "; two servers whose ids are equal modulo 256 can generate the same session ids");
             }
         } catch (NumberFormatException e) {
-            settings.problems()
-                    .add(setting.problem("the suffix after 'server.' must be the server id, a number from 0 to 255"));
+            settings.add(setting.key(), "the suffix after 'server.' must be the server id, a number from 0 to 255");
         } catch (MalformedException e) {
-            settings.problems().add(setting.problem(e.getMessage() + Syntax.remedyFor(setting.value())));
+            settings.add(setting.key(), e.getMessage() + Syntax.remedyFor(setting.value()));
         }
     }
 
@@ -136,7 +137,7 @@ final class Membership {
                 .map(HostName::syntaxErrorOf)
                 .filter(Objects::nonNull)
                 .findFirst()
-                .ifPresent(fault -> settings.warnings().add(setting.problem(fault)));
+                .ifPresent(fault -> settings.warn(setting.key(), fault));
     }
 
     /** A server line that cannot be parsed also counts as a member. */
@@ -160,16 +161,21 @@ final class Membership {
                         .filter(line -> line.key().startsWith("server."))
                         .count();
         if (mayBeAlone && participants == 1 && members.size() > 1 && isEachRead) {
-            settings.problems()
-                    .add(settings.file() + ": a single participant with observers requires standaloneEnabled=false");
+            settings.report(
+                    Kind.INVALID,
+                    settings.file(),
+                    0,
+                    "a single participant with observers requires standaloneEnabled=false");
         }
         readOracle(participants);
         if (participants == 2
                 && groups == null
                 && settings.parsed(EnsembleKeys.ORACLE_PATH).isEmpty()) {
-            settings.warnings()
-                    .add(settings.file() + ": an ensemble of two participants tolerates no failure; three"
-                            + " participants tolerate one");
+            settings.report(
+                    Kind.WARNING,
+                    settings.file(),
+                    0,
+                    "an ensemble of two participants tolerates no failure; three" + " participants tolerate one");
         }
     }
 
@@ -184,9 +190,11 @@ final class Membership {
             settings.override(EnsembleKeys.ORACLE_PATH, Optional.empty());
         } else if (participants != 2) {
             // Compat: as in ZooKeeper, a majority decides in this case.
-            settings.warnings()
-                    .add(settings.file() + ": oraclePath has no effect with " + participants
-                            + " participants; an oracle requires exactly two");
+            settings.report(
+                    Kind.WARNING,
+                    settings.file(),
+                    0,
+                    "oraclePath has no effect with " + participants + " participants; an oracle requires exactly two");
         }
     }
 

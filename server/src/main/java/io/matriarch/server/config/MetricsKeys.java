@@ -3,6 +3,7 @@ package io.matriarch.server.config;
 import static io.matriarch.server.config.Key.OutOfRange.BY_RULE;
 
 import io.matriarch.server.config.Key.Feature;
+import io.matriarch.server.config.Problem.Kind;
 import io.matriarch.server.internal.Internal;
 import io.matriarch.wire.election.HostPort;
 import java.util.ArrayList;
@@ -111,9 +112,8 @@ public final class MetricsKeys {
         }
 
         HostPort address = address(settings, HTTPS_PORT, host, secure);
-        int first = settings.problems().size();
-        QuorumTls tls = MetricsTlsKeys.tls(settings, plaintext == secure);
-        settings.attribute(Restriction.SECURITY_SETUP, first);
+        QuorumTls tls =
+                settings.withErrorsOf(Kind.SECURITY_SETUP, () -> MetricsTlsKeys.tls(settings, plaintext == secure));
         if (tls != null) {
             ports.add(new MetricsPort(address, tls));
         }
@@ -140,7 +140,7 @@ public final class MetricsKeys {
             settings.warn(unused, "has no effect without " + HTTPS_PORT + "; metrics are served in plaintext");
         } else {
             settings.refuse(
-                    Restriction.IGNORED_SECURITY,
+                    Kind.IGNORED_SECURITY,
                     unused,
                     "would be ignored, and port " + METRICS_PORT.defaultValue()
                             + " would serve metrics in plaintext; set " + HTTPS_PORT + ", or " + METRICS_PORT

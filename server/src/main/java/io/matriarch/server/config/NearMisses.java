@@ -1,16 +1,21 @@
 package io.matriarch.server.config;
 
+import io.matriarch.server.config.Problem.Kind;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reports mistyped protective settings as errors. Deviation: ZooKeeper ignores them and starts without the protection. A mistake that
- * weakens nothing, for example because the correct key is also set, remains a warning. Runs after all other readers.
+ * weakens nothing, for example because the correct key is also set, remains a warning. That includes a trailing comment, which stays
+ * part of its value, as in ZooKeeper. Runs after all other readers.
  *
  * <p>The settings and the kinds of mistakes are listed in docs/reference/security.md.
  */
@@ -25,6 +30,10 @@ final class NearMisses {
     private static final Set<String> ON = Set.of("true", "yes", "on", "1", "enabled", "need", "required");
     private static final Set<String> OFF = Set.of("false", "no", "off", "0", "disabled", "none", "want", "requested");
 
+    /** The entries of the whitelist that disclose data or reset statistics. */
+    private static final Set<String> SENSITIVE_WORDS =
+            Set.of("*", "conf", "cons", "crst", "dirs", "dump", "envi", "srst", "stat", "stmk", "wchc", "wchp", "wchs");
+
     private final Settings settings;
     private final ServerConfig config;
 
@@ -33,70 +42,96 @@ final class NearMisses {
         this.config = config;
     }
 
-    /** Checks the lines of the file, the JVM options with these names, and the values of the protective keys, and comments. */
-    void check(Collection<String> options) {
-        settings.lines().forEach(this::checkLine);
-        options.stream().sorted().forEach(this::checkOption);
+    void check() {
+        settings.lines().forEach(this::checkSetting);
+        settings.options().forEach(this::checkSetting);
         for (Key<?> key : ConfigKeys.protective()) {
             String option = settings.systemProperty(Settings.PREFIX + key.name());
             if (key.source() == Key.Source.FILE && option != null && isLost(key, option)) {
                 // The name is spelled correctly and may be meant for other code in this process.
-                settings.warn(key.name(), "has no effect as a JVM option; " + remedy(key, true));
+                settings.warn(key.name(), "has no effect as a JVM option; " + KeySpelling.remedy(key.name(), true));
             }
             if (config.uses(key.feature()) && hasUnsafeValue(key)) {
                 String value = settings.textOr(key.name(), "");
                 Setting line = settings.line(key.name());
                 refuse(
-                        line != null ? line.problem("") : Settings.optionText(Settings.PREFIX + key.name(), value, ""),
-                        "the value must be true or false" + Syntax.remedyFor(value));
+                        line != null ? line : Setting.option("", Settings.PREFIX + key, value),
+                        TrailingComment.isIn(value)
+                                ? TrailingComment.ADVICE
+                                : UNPROTECTED + "the value must be true or false" + Syntax.remedyFor(value));
             }
         }
-        new CommentCheck(settings).check();
-    }
-
-    private void checkLine(Setting line) {
-        if (line.key().equals(ConfigFile.MALFORMED)) {
-            return;
-        }
-        if (!ConfigKeys.isSupported(line.key()) && !ConfigKeys.isMembership(line.key())) {
-            Matcher glued = GLUED.matcher(line.key());
-            boolean isGlued = line.value().isEmpty() && glued.matches();
-            Key<?> meant = KeySpelling.ofFileKey(isGlued ? glued.group(1) : line.key());
-            if (meant != null && isLost(meant, isGlued ? glued.group(2) : line.value())) {
-                refuse(line.problem(""), remedy(meant, line.key(), false));
+        for (Setting given : settings.given()) {
+            if (given.hasComment() && isWeakenedByComment(ConfigKeys.find(given.name()), given.value())) {
+                refuse(given, TrailingComment.ADVICE);
+            } else if (given.hasComment()) {
+                settings.report(Kind.WARNING, given, TrailingComment.ADVICE);
             }
-        }
-        Key<?> inner = lostInside(line.value());
-        if (inner != null) {
-            refuse(
-                    line.problem(""),
-                    "put " + inner.name()
-                            + " at the start of its own line, and check the line above for a trailing backslash");
         }
     }
 
-    private void checkOption(String name) {
-        String value = settings.systemProperty(name);
-        if (value == null) {
-            return;
+    private void checkSetting(Setting setting) {
+        String key = setting.key();
+        boolean isOption = setting.isOption();
+        if (isOption
+                ? KeySpelling.isUnreadOption(key)
+                : !ConfigKeys.isSupported(key) && !ConfigKeys.isMembership(key)) {
+            Matcher glued = GLUED.matcher(key);
+            boolean isGlued = setting.value().isEmpty() && glued.matches();
+            Key<?> meant = KeySpelling.protectiveKey(isGlued ? glued.group(1) : key);
+            if (meant != null && isLost(meant, isGlued ? glued.group(2) : setting.value())) {
+                refuse(setting, UNPROTECTED + KeySpelling.remedy(meant.name(), isOption) + Syntax.remedyFor(key));
+            }
         }
-        Key<?> meant = KeySpelling.ofProperty(name);
-        if (meant != null && isLost(meant, value)) {
-            refuse(Settings.optionText(name, value, ""), remedy(meant, name, true));
-        }
-        Key<?> inner = name.startsWith(Settings.PREFIX) ? lostInside(value) : null;
+        Key<?> inner = !isOption || key.startsWith(Settings.PREFIX) ? lostInside(setting.value()) : null;
         if (inner != null) {
             refuse(
-                    Settings.optionText(name, value, ""),
-                    "pass " + inner.name() + " as a separate option, outside the quotes");
+                    setting,
+                    UNPROTECTED
+                            + (isOption
+                                    ? "pass " + inner + " as a separate option, outside the quotes"
+                                    : "put " + inner
+                                            + " at the start of its own line, and check the line above for a trailing backslash"));
         }
+    }
+
+    /** Returns whether the comment adds entries to a list of what is allowed, or makes a protective value fall back to its default. */
+    private boolean isWeakenedByComment(@Nullable Key<?> key, String value) {
+        Object actual = key == null ? null : settings.parsed().get(key);
+        if (key == null || actual == null) {
+            return false;
+        }
+        String meant = TrailingComment.removeFrom(value);
+        if (actual instanceof Collection<?> entries) {
+            List<Object> added = new ArrayList<>(entries);
+            added.retainAll(entriesOf(value.substring(meant.length())).skip(1).toList());
+            added.removeAll(entriesOf(meant).toList());
+            return key.equals(ClientKeys.FOUR_LETTER_WORDS)
+                    ? added.stream().anyMatch(SENSITIVE_WORDS::contains)
+                            && entriesOf(meant).noneMatch("*"::equals)
+                    : key.isProtective() && !added.isEmpty();
+        }
+        // hasUnsafeValue checks the switches.
+        return key.isProtective()
+                && key.protectiveState() == null
+                && actual.equals(key.defaultValue())
+                && !meant.isEmpty()
+                && !meant.equalsIgnoreCase(actual.toString());
+    }
+
+    private static Stream<String> entriesOf(String list) {
+        return Stream.of(list.split(",", -1)).map(String::strip);
     }
 
     private @Nullable Key<?> lostInside(String value) {
         int comment = value.indexOf('#');
         Matcher assignment = ASSIGNMENT.matcher(comment < 0 ? value : value.substring(0, comment));
         while (assignment.find()) {
-            Key<?> key = KeySpelling.atEndOf(assignment.group(1));
+            String text = assignment.group(1);
+            Key<?> key = ConfigKeys.protective().stream()
+                    .filter(each -> each.isPrefix() ? text.contains(each.name()) : text.endsWith(each.name()))
+                    .max(Comparator.comparingInt(each -> each.name().length()))
+                    .orElse(null);
             if (isLost(key, assignment.group(2))) {
                 return key;
             }
@@ -156,22 +191,10 @@ final class NearMisses {
         return value.toLowerCase(Locale.ROOT).replaceFirst("^[^a-z0-9]+", "").replaceFirst("(?s)[^a-z0-9.].*", "");
     }
 
-    private static String remedy(Key<?> key, String typed, boolean isOption) {
-        List<String> others = KeyAdvice.meantBy(typed).stream()
-                .filter(name -> !key.equals(ConfigKeys.find(name)))
-                .toList();
-        return remedy(key, isOption) + KeyAdvice.alternatives(others, key.name()) + Syntax.remedyFor(typed);
-    }
-
-    private static String remedy(Key<?> key, boolean isOption) {
-        return KeyAdvice.remedy(key.isPrefix() ? key.name() + "NAME" : key.name(), isOption);
-    }
-
-    /** Replaces the warnings about a setting with an error. {@code subject} is the text with which all messages about it start. */
-    private void refuse(String subject, String remedy) {
-        settings.warnings().removeIf(warning -> warning.startsWith(subject));
-        if (settings.problems().stream().noneMatch(problem -> problem.startsWith(subject))) {
-            settings.problems().add(subject + UNPROTECTED + remedy);
+    /** One error for a setting is enough. */
+    private void refuse(Setting setting, String detail) {
+        if (settings.errors().stream().noneMatch(error -> error.isAbout(setting))) {
+            settings.report(Kind.IGNORED_SECURITY, setting, detail);
         }
     }
 }

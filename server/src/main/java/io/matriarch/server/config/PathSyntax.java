@@ -1,5 +1,6 @@
 package io.matriarch.server.config;
 
+import io.matriarch.server.config.Problem.Kind;
 import java.io.File;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -7,8 +8,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +21,10 @@ enum PathSyntax implements Syntax<Optional<Path>> {
     DIRECTORY,
     /** A file that another program writes. */
     FILE;
+
+    private static final String NOT_PLAIN =
+            "would be used literally; write a plain absolute path, without quotes, ~, variables, file:,"
+                    + " a single backslash, a drive letter of another system, final punctuation or invisible characters";
 
     /** Returns no path for empty text, and after reporting an invalid path. */
     @Override
@@ -40,9 +43,9 @@ enum PathSyntax implements Syntax<Optional<Path>> {
     private static @Nullable Path directory(Key<?> key, String value, Settings settings) {
         Path literal = Path.of(value);
         String text = asUtf8(value);
-        String remedy = remedyFor(text);
+
         if (Files.isDirectory(literal.resolve(DirectoryRules.VERSIONED))) {
-            if (remedy != null) {
+            if (isDoubtful(text)) {
                 settings.warn(
                         key,
                         "is used literally, because a database already exists in " + literal.toAbsolutePath()
@@ -50,8 +53,8 @@ enum PathSyntax implements Syntax<Optional<Path>> {
             }
             return literal;
         }
-        if (remedy != null) {
-            settings.refuse(Restriction.DATA_PATH, key, remedy);
+        if (isDoubtful(text)) {
+            settings.refuse(Kind.DATA_PATH, key, NOT_PLAIN);
             return null;
         }
         return Path.of(text);
@@ -59,23 +62,20 @@ enum PathSyntax implements Syntax<Optional<Path>> {
 
     private static @Nullable Path file(Key<?> key, String value, Settings settings) {
         Path literal = Path.of(value);
-        if (Files.exists(literal)) {
+        if (Files.exists(literal) || !isDoubtful(asUtf8(value))) {
             return literal;
         }
-        String remedy = remedyFor(asUtf8(value));
-        if (remedy != null) {
-            settings.refuse(Restriction.DATA_PATH, key, remedy);
-        }
-        return remedy == null ? literal : null;
+        settings.refuse(Kind.DATA_PATH, key, NOT_PLAIN);
+        return null;
     }
 
-    private static @Nullable String remedyFor(String text) {
+    private static boolean isDoubtful(String text) {
         for (int i = 0; i < text.length(); i++) {
             if (!Character.isLetterOrDigit(text.charAt(i)) && "/._-".indexOf(text.charAt(i)) < 0) {
-                return Mistakes.remedyFor(text);
+                return Doubtful.PATTERN.matcher(text).find();
             }
         }
-        return null;
+        return false;
     }
 
     /** Returns the value if a file has this name, and otherwise the value as an editor shows it. */
@@ -84,7 +84,10 @@ enum PathSyntax implements Syntax<Optional<Path>> {
         return shown.equals(value) || new File(value).exists() ? value : shown;
     }
 
-    /** Compat: the file is read as Latin-1, but editors write UTF-8. A value that is valid UTF-8 is therefore decoded again as UTF-8. */
+    /**
+     * Deviation: the file is read as Latin-1, but editors write UTF-8. A path that is valid UTF-8 is therefore decoded again as UTF-8.
+     * Existing data directories have these names.
+     */
     static String asUtf8(String value) {
         if (value.chars().allMatch(c -> c < 0x80) || value.chars().anyMatch(c -> c > 0xFF)) {
             return value;
@@ -100,44 +103,14 @@ enum PathSyntax implements Syntax<Optional<Path>> {
     }
 
     /** A separate class, so that startup compiles no patterns for a path without special characters. */
-    private static final class Mistakes {
-        private static final boolean IS_WINDOWS = File.separatorChar == '\\';
-
-        /** Patterns that indicate a mistake in a path, each with its error message. */
-        private static final Map<Pattern, String> REMEDIES = new LinkedHashMap<>();
-
-        static {
-            mistake("^[\"'].*|.*[\"']$|.*[\\u2018-\\u201F].*", "the quotes would become part of the path; remove them");
-            mistake("^~.*", "~ is not expanded; use an absolute path");
-            mistake(
-                    ".*\\$[A-Za-z_{(].*|.*%[A-Za-z_]+%.*|.*`.*|.*\\{\\{.*|^<.*>$|^@.*@$",
-                    "variables are not expanded in this file; use an absolute path");
-            mistake(".*" + TrailingComment.MARKER + ".*", TrailingComment.ADVICE);
-            mistake(".*[;,]$", "the last character would become part of the path; remove it");
-            mistake("^file:.*", "file: would become part of the path; remove that prefix");
-            mistake(
-                    IS_WINDOWS ? "^[A-Za-z]:[^\\\\/].*" : "^[A-Za-z]:.*",
-                    IS_WINDOWS
-                            ? "a single backslash is an escape character in this file; use / or \\\\ instead"
-                            : "drive letters are not valid on this system; use a path that starts with /");
-            // The value is already unescaped, so a backslash that remains was escaped correctly.
-            mistake(
-                    ".*[\\x00-\\x1F].*",
-                    "a backslash is an escape character in this file; use / as the path separator");
-            mistake(".*[\\u00A0\\u200B-\\u200F\\uFEFF].*", "the path contains an invisible character; retype it");
-        }
-
-        private static void mistake(String pattern, String remedy) {
-            REMEDIES.put(Pattern.compile(pattern, Pattern.DOTALL), remedy);
-        }
-
-        private static @Nullable String remedyFor(String text) {
-            for (Map.Entry<Pattern, String> mistake : REMEDIES.entrySet()) {
-                if (mistake.getKey().matcher(text).matches()) {
-                    return mistake.getValue();
-                }
-            }
-            return null;
-        }
+    private static final class Doubtful {
+        static final Pattern PATTERN = Pattern.compile(String.join(
+                "|",
+                "^[\"']|[\"']$|[\\u2018-\\u201F]", // quotes
+                "^~|\\$[A-Za-z_{(]|%[A-Za-z_]+%|`|\\{\\{|^<.*>$|^@.*@$", // variables
+                TrailingComment.MARKER,
+                "[;,]$|^file:",
+                File.separatorChar == '\\' ? "^[A-Za-z]:[^\\\\/]" : "^[A-Za-z]:",
+                "[\\x00-\\x1F\\u00A0\\u200B-\\u200F\\uFEFF]")); // a single backslash, or an invisible character
     }
 }

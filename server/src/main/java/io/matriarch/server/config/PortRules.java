@@ -1,6 +1,7 @@
 package io.matriarch.server.config;
 
 import io.matriarch.core.quorum.MemberAddress;
+import io.matriarch.server.config.Problem.Kind;
 import io.matriarch.wire.election.HostPort;
 import java.util.ArrayList;
 import java.util.List;
@@ -121,11 +122,7 @@ final class PortRules {
         String text = added.what + " " + added.port + " is already " + (isSameLine ? "its own" : "the") + " "
                 + other.what + (isSameLine ? "" : " of " + other.key)
                 + (added.machine.isEmpty() ? "" : " on " + added.machine) + "; ports on the same machine must differ";
-        if (isOwn(added) && isOwn(other)) {
-            errors.add(added.key, text);
-        } else {
-            errors.addProbableMistake(added.key, text);
-        }
+        errors.report(isOwn(added) && isOwn(other) ? Kind.INVALID : Kind.WARNING, added.key, text);
     }
 
     private boolean isOwn(ListenSocket socket) {

@@ -67,7 +67,7 @@ final class QuorumSaslKeys {
         if (requires && !authenticates) {
             settings.add(SERVER_SASL, "requires " + LEARNER_SASL + "=true as well, or the servers reject each other");
         }
-        int problems = settings.problems().size();
+        int errors = settings.errors().size();
         JaasFile file = JaasFile.load(settings, QUORUM_SASL, true);
         if (file == null) {
             return null;
@@ -94,7 +94,7 @@ final class QuorumSaslKeys {
         if (sasl.acceptor() instanceof QuorumSasl.Passwords || sasl.initiator() instanceof QuorumSasl.Password) {
             checkDigestAvailable(settings);
         }
-        return settings.problems().size() > problems
+        return settings.errors().size() > errors
                 ? null
                 : new QuorumSasl(
                         authenticates,

@@ -3,7 +3,6 @@ package io.matriarch.server.config;
 import static io.matriarch.server.config.Key.Feature.ENSEMBLE;
 
 import io.matriarch.server.config.Key.Feature;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The settings of TLS between servers (SURFACE-9). */
@@ -40,21 +39,7 @@ final class QuorumTlsKeys {
 
     /** Returns the settings for outgoing connections; null unless their stores differ from those of incoming ones and are valid. */
     static @Nullable QuorumTls separateOutgoingTls(Settings settings) {
-        if (!SSL.hasSeparateStores(settings)) {
-            return null;
-        }
-        int problems = settings.problems().size();
-        int warnings = settings.warnings().size();
-        QuorumTls tls = tls(settings, SslKeys.Direction.OUTGOING);
-
-        // Both directions report the findings in the settings that they share.
-        removeRepeated(settings.problems(), problems);
-        removeRepeated(settings.warnings(), warnings);
-        return tls;
-    }
-
-    private static void removeRepeated(List<String> findings, int first) {
-        findings.subList(first, findings.size()).removeAll(List.copyOf(findings.subList(0, first)));
+        return SSL.hasSeparateStores(settings) ? tls(settings, SslKeys.Direction.OUTGOING) : null;
     }
 
     /** Like {@link #tls(Settings)}, for either direction. */

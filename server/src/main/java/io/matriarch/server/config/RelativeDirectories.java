@@ -1,5 +1,6 @@
 package io.matriarch.server.config;
 
+import io.matriarch.server.config.Problem.Kind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +32,7 @@ final class RelativeDirectories {
                 if (problem == null) {
                     return; // one relative directory identifies the working directory for both
                 }
-                settings.refuse(Restriction.DATA_PATH, key, problem);
+                settings.refuse(Kind.DATA_PATH, key, problem);
             }
         }
     }

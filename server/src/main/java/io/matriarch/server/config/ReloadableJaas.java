@@ -81,21 +81,19 @@ public final class ReloadableJaas<T> {
 
     /** Reads the file, and reports each change once. Blocks on file I/O. */
     public synchronized void poll(Consumer<String> notices, Consumer<String> warnings) {
-        byte[] content = null;
         List<String> errors = new ArrayList<>();
-        try {
-            content = FileLimit.SETTINGS.read(file);
-        } catch (IOException e) {
-            errors.add(TextFiles.describeReadError(e));
-        }
+        byte[] content = read(errors);
         boolean isStable = Arrays.equals(content, seen);
         seen = content;
         if (!isStable || Arrays.equals(content, handled)) {
             return;
         }
+        Loaded<T> loaded = content == null ? null : loader.apply(content);
+        if (!Arrays.equals(content, read(new ArrayList<>()))) {
+            return; // the loader reads the file itself, and may have seen a part of the next change
+        }
         handled = content;
-        if (content != null) {
-            Loaded<T> loaded = loader.apply(content);
+        if (loaded != null) {
             if (loaded.errors().isEmpty() && loaded.credentials() != null) {
                 current = loaded.credentials();
                 failure = List.of();
@@ -109,6 +107,15 @@ public final class ReloadableJaas<T> {
                 + " and keeps the previous credentials: " + String.join("; ", errors);
         failure = List.of(text);
         warnings.accept(text);
+    }
+
+    private byte @Nullable [] read(List<String> errors) {
+        try {
+            return FileLimit.SETTINGS.read(file);
+        } catch (IOException e) {
+            errors.add(TextFiles.describeReadError(e));
+            return null;
+        }
     }
 
     /** Omits the credentials. */

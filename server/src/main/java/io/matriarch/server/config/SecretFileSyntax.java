@@ -1,7 +1,10 @@
 package io.matriarch.server.config;
 
 import io.matriarch.core.session.SessionPasswords;
+import io.matriarch.keys.internal.FileLimit;
+import io.matriarch.storage.TextFiles;
 import java.io.IOException;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,10 +27,14 @@ enum SecretFileSyntax implements Syntax<Optional<SessionPasswords>> {
             if (text.isEmpty()) {
                 throw new IllegalArgumentException("is empty; name a file, or remove the setting");
             }
-            return Optional.of(
-                    new SessionPasswords(secretsIn(KeyStoreFile.readPassword(Path.of(PathSyntax.asFileName(text))))));
+            // The secrets are ASCII, and a comment can be in any encoding.
+            byte[] content = FileLimit.VALUE.read(Path.of(PathSyntax.asFileName(text)));
+            return Optional.of(new SessionPasswords(secretsIn(TextFiles.decodeLeniently(content))));
         } catch (IOException e) {
-            settings.add(key, "cannot be read: " + e + "; copy the file from another server");
+            settings.add(
+                    key, "cannot be read: " + TextFiles.describeReadError(e) + "; copy the file from another server");
+        } catch (InvalidPathException e) {
+            settings.add(key, "is not a valid path");
         } catch (IllegalArgumentException e) {
             settings.add(key, String.valueOf(e.getMessage()));
         }

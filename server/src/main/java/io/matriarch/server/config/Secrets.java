@@ -1,143 +1,111 @@
 package io.matriarch.server.config;
 
+import io.matriarch.storage.PropertiesFile;
+import java.io.File;
+import java.util.List;
 import java.util.Locale;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
- * Masks passwords and digests in settings before they are logged, even if the key is misspelled. The value of an unknown key is shown only
- * if it is too short to be a secret, or if the key is similar to a known key that holds no secret.
+ * Decides which parts of a setting may be shown. A value is shown only if its key is known to hold no secret, so a misspelled key discloses
+ * nothing. The decision is made on keys and values, before any message is built from them.
  */
 public final class Secrets {
-    private static final String HIDDEN = "***";
-    private static final String JOINED_ADVICE =
-            "seems to contain another setting with a secret; put each setting on its own line";
-    private static final int LONGEST_SHOWN = 5;
+    static final String HIDDEN = "***";
 
-    private static final Pattern SECRET = Pattern.compile("pass|pas+w|pwd|pw$|secret|credential|digest|auth.?token");
-
-    /** Key groups that include secrets. An unknown key in such a group could be a misspelled secret. */
-    private static final Pattern WITH_SECRETS = Pattern.compile("(^|\\.)ssl\\.|^admin\\.|AuthenticationProvider\\.");
-
-    /** Further names of credentials, which other libraries in the same JVM use. */
-    private static final Pattern FOREIGN_SECRET = Pattern.compile("token|(api|access|private|license).?key");
-
-    /** A credential inside a longer value, such as a command line, a JAAS entry or a URL. */
-    private static final Pattern EMBEDDED_SECRET = Pattern.compile(
-            "(pas+w|pwd|secret|credential|superdigest|token|(api|access|private).?key)[\\w.-]{0,40}[=: ]|://[^/@:]*:[^/@]*@");
-
-    /** A secret setting that a missing line break or a trailing backslash has joined to another value. */
-    private static final Pattern JOINED_SECRET = Pattern.compile("(?i)(password|superdigest)\\s*=");
-
-    /** A message from the value of such a setting on, unless that is masked or empty. Nothing marks where the value ends. */
-    private static final Pattern QUOTED_SECRET =
-            Pattern.compile("(" + JOINED_SECRET.pattern() + "\\s*)(?!\\*\\*\\*|: )\\S.*", Pattern.DOTALL);
+    private static final List<String> SECRET_WORDS = List.of("pass", "pasw", "pwd", "secret", "credential", "digest");
 
     private Secrets() {}
 
     /** Returns the value of any system property, including the JVM's own, masked if it could be a secret. */
     public static String shownProperty(String name, String value) {
-        String key = name.toLowerCase(Locale.ROOT);
-        if (name.startsWith(Settings.PREFIX) || SECRET.matcher(key).find()) {
+        if (name.startsWith(Settings.PREFIX) || isMentionedIn(name)) {
             return shown(name, value);
         }
-        boolean isSecret = FOREIGN_SECRET.matcher(key).find()
-                || EMBEDDED_SECRET.matcher(value.toLowerCase(Locale.ROOT)).find();
+        boolean isSecret = Patterns.FOREIGN_NAME.matcher(name).find()
+                || Patterns.EMBEDDED.matcher(value).find();
         return isSecret ? HIDDEN : value;
     }
 
-    /** Returns the text of a configuration file with secrets masked. */
+    /** Returns the settings of a configuration file with secrets masked. Comments are omitted, because they can contain old passwords. */
     public static String shownFile(String text) {
-        StringBuilder shown = new StringBuilder();
-        boolean isContinued = false;
-        for (String line : text.lines().toList()) {
-            shown.append(isContinued ? HIDDEN : shownLine(line)).append('\n');
-            isContinued = line.endsWith("\\");
-        }
-        return shown.toString();
+        return Setting.listOf("", PropertiesFile.parse(text)).stream()
+                .map(setting -> setting.shownKey() + "=" + shown(setting.key(), setting.value()) + "\n")
+                .collect(Collectors.joining());
     }
 
-    /** Returns {@code value}, masked if {@code key} could hold a secret. */
+    /** Returns {@code value}, masked unless {@code key} is known to hold no secret. */
     static String shown(String key, String value) {
-        return isOpen(key.startsWith(Settings.PREFIX) ? key.substring(Settings.PREFIX.length()) : key, value)
-                ? value
-                : HIDDEN;
+        return value.isEmpty() || isOpen(Settings.withoutPrefix(key), value) ? withoutJoinedSecret(value) : HIDDEN;
     }
 
-    /** Returns a message about {@code value}, which it may quote, or a substitute if a secret setting is joined to that value. */
-    static String shownMessage(String value, String message) {
-        if (!JOINED_SECRET.matcher(value).find()) {
-            return message;
-        }
-        return JOINED_SECRET.matcher(TrailingComment.removeFrom(value)).find() ? JOINED_ADVICE : TrailingComment.ADVICE;
+    /** Returns {@code key} without a secret that a missing or mistyped separator has made part of it. */
+    static String shownKey(String key) {
+        Matcher name = Patterns.NAME_BEFORE_TEXT.matcher(key);
+        return name.find() ? key.substring(0, name.end()) + HIDDEN : key;
     }
 
-    /** Returns any message, shortened, and cut off at a joined secret. A message about one setting can quote the value of another. */
-    static String shownText(String message) {
-        return Excerpt.ofMessage(QUOTED_SECRET.matcher(message).replaceAll("$1" + HIDDEN + ": " + JOINED_ADVICE));
+    /**
+     * Returns the value to parse. A missing line break or a trailing backslash can join a secret setting to the value of another key. That
+     * secret is removed here, so that no parser can quote it.
+     */
+    static String parseable(String key, String value) {
+        String cut = withoutJoinedSecret(value);
+        Key<?> declared = cut.equals(value) ? null : ConfigKeys.find(Settings.withoutPrefix(key));
+        return declared == null || declared.isSecret() ? value : cut;
     }
 
-    /** Returns any line of a file with its value masked if it could be a secret. */
-    static String shownLine(String text) {
-        int end = 0;
-        while (end < text.length() && "=: \t".indexOf(text.charAt(end)) < 0) {
-            end++;
-        }
-        return text.substring(0, end)
-                + (end == text.length() ? "" : text.charAt(end))
-                + shown(text.substring(0, end), text.substring(Math.min(text.length(), end + 1)));
-    }
-
-    private static boolean isOpen(String key, String value) {
-        String name = key.toLowerCase(Locale.ROOT);
-        if (value.isEmpty()) {
-            return true;
-        }
-        if (JOINED_SECRET.matcher(value).find()) {
-            return false;
-        }
-        if (name.endsWith("passwordpath")) {
-            // A value without a path separator could be the password itself, entered by mistake.
-            String path = TrailingComment.removeFrom(value);
-            return path.indexOf('/') >= 0 || path.indexOf('\\') >= 0;
-        }
-        for (Key<?> declared : ConfigKeys.all()) {
-            if (declared.name().equalsIgnoreCase(key)
-                    && (declared.isSecret() || SECRET.matcher(name).find())) {
-                return !declared.isSecret();
+    /** Returns whether the text has one of the words with which secrets are named. */
+    static boolean isMentionedIn(String text) {
+        String lowercase = text.toLowerCase(Locale.ROOT);
+        for (String word : SECRET_WORDS) {
+            if (lowercase.contains(word)) {
+                return true;
             }
         }
-        if (SECRET.matcher(name).find() || isDeclaredSecret(key)) {
-            return false;
-        }
-        if (isKnown(key)) {
-            return true;
-        }
-        boolean isSimilar = false;
-        for (KeySpelling.Match match : KeySpelling.nearest(key)) {
-            String meant = match.name();
-            if (isDeclaredSecret(meant)
-                    || SECRET.matcher(meant.toLowerCase(Locale.ROOT)).find()) {
-                return false;
-            }
-            // A family takes any suffix, which can be the name of a secret.
-            isSimilar |= ConfigKeys.effective().contains(meant)
-                    || ConfigKeys.isMembership(meant)
-                    || (match.isNear() && isKnown(meant));
-        }
-        return isSimilar || value.length() <= LONGEST_SHOWN;
+        return false;
     }
 
-    private static boolean isDeclaredSecret(String name) {
-        Key<?> key = ConfigKeys.find(name);
-        return key != null && key.isSecret();
+    private static String withoutJoinedSecret(String value) {
+        if (!isMentionedIn(value)) {
+            return value;
+        }
+        Matcher joined = Patterns.JOINED.matcher(value);
+        return joined.find() ? value.substring(0, joined.end()) + HIDDEN : value;
     }
 
-    private static boolean isKnown(String key) {
-        return ConfigKeys.isSupported(key)
-                || ConfigKeys.isMembership(key)
-                || ConfigKeys.isJvmOption(key)
-                || IgnoredZooKeeperKeys.names().contains(key)
-                || (IgnoredZooKeeperKeys.meaningOf(key) != null
-                        && !WITH_SECRETS.matcher(key).find());
+    private static boolean isOpen(String name, String value) {
+        if (name.endsWith("passwordPath") || name.equals(IsolationKeys.SESSION_SECRETS.name())) {
+            // Any other value could be the secret itself, entered instead of its file.
+            int top = value.startsWith("/") ? value.indexOf('/', 1) : -1;
+            return new File(top > 1 ? value.substring(0, top) : value).exists();
+        }
+        Key<?> declared = ConfigKeys.find(name);
+        if (declared != null && !declared.isPrefix()) {
+            return !declared.isSecret();
+        }
+        return !isMentionedIn(name)
+                && (ConfigKeys.isKnown(name)
+                        || ConfigKeys.isLoggingOption(name)
+                        || value.equals("true")
+                        || value.equals("false"));
+    }
+
+    /** A separate class, so that startup compiles no patterns for ordinary settings. */
+    private static final class Patterns {
+        /** Further names of credentials, which other libraries in the same JVM use. */
+        static final Pattern FOREIGN_NAME = Pattern.compile("(?i)pw$|token|(api|access|private|license).?key");
+
+        /** A credential inside a longer value, such as a command line, a JAAS entry or a URL. */
+        static final Pattern EMBEDDED = Pattern.compile(
+                "(?i)(pas+w|pwd|secret|credential|superdigest|token|(api|access|private).?key)[\\w.-]{0,40}[=: ]|://[^/@:]*:[^/@]*@");
+
+        /** The start of a secret setting. The other separators need more of its name, because they also follow hosts and paths. */
+        static final Pattern JOINED = Pattern.compile(
+                "(?i)(password|superdigest)\\s*=|(store\\.password|\\.superpassword|\\.superdigest)(\\s*:|\\s++(?!#\\s|//|;\\s))");
+
+        static final Pattern NAME_BEFORE_TEXT = Pattern.compile("(?is)(password(?!path$)|superdigest)(?=.)");
     }
 }

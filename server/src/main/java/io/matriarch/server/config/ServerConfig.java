@@ -229,17 +229,6 @@ public final class ServerConfig {
         return get(DataKeys.FORCE_SYNC);
     }
 
-    /**
-     * The former name of {@link #fsyncsLog()}.
-     *
-     * @deprecated use {@link #fsyncsLog()}
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // its annotation is not a dependency
-    public boolean forcesLog() {
-        return fsyncsLog();
-    }
-
     /** Returns the settings for local sessions, session upgrades and read-only sessions. */
     public SessionRules sessionRules() {
         return sessionRules;
@@ -610,17 +599,6 @@ public final class ServerConfig {
         public Builder fsyncsLog(boolean isEnabled) {
             set(DataKeys.FORCE_SYNC, isEnabled);
             return this;
-        }
-
-        /**
-         * The former name of {@link #fsyncsLog(boolean)}.
-         *
-         * @deprecated use {@link #fsyncsLog(boolean)}
-         */
-        @Deprecated
-        @SuppressWarnings("InlineMeSuggester") // its annotation is not a dependency
-        public Builder forcesLog(boolean isEnabled) {
-            return fsyncsLog(isEnabled);
         }
 
         /** Sets the options for local and read-only sessions. They have no effect on a standalone server. */

@@ -1,6 +1,7 @@
 package io.matriarch.server.config;
 
 import io.matriarch.keys.internal.FileLimit;
+import io.matriarch.server.config.Problem.Kind;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -10,12 +11,14 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -27,8 +30,6 @@ final class Settings implements ConfigErrorSink {
     /** Compat: the prefix of the system property that corresponds to a key. */
     static final String PREFIX = "zookeeper.";
 
-    private static final int DECIMAL = 10;
-
     private final Path file;
     private final UnaryOperator<String> systemProperties;
     private Map<Path, String> unwritten = Map.of();
@@ -37,13 +38,13 @@ final class Settings implements ConfigErrorSink {
     private final List<Setting> lines = new ArrayList<>();
     private final Set<String> options = new TreeSet<>();
     private final Set<String> usedProperties = new HashSet<>();
-    private final List<String> problems = new ArrayList<>();
-    private final List<String> warnings = new ArrayList<>();
+    private final Set<Problem> problems = new LinkedHashSet<>();
     private final Set<String> withoutEffect = new HashSet<>();
     private final Map<String, Setting> misspelled = new HashMap<>();
     private final Map<Key<?>, Object> parsed = new HashMap<>();
-    private final Map<String, Restriction> restrictionByProblem = new HashMap<>();
-    private int directoryProblems;
+
+    /** The kind of the errors that are found now, unless they name their own. */
+    private Kind errorKind = Kind.INVALID;
 
     /**
      * Creates empty settings.
@@ -65,86 +66,71 @@ final class Settings implements ConfigErrorSink {
         return file;
     }
 
-    /** Returns the errors sorted by their line in zoo.cfg. Errors without such a line come last, in the order found. */
-    List<String> orderedProblems() {
-        List<String> ordered = explained(problems);
-        ordered.sort(Comparator.comparingInt(this::lineOf));
-        return ordered;
+    static String withoutPrefix(String property) {
+        return property.startsWith(PREFIX) ? property.substring(PREFIX.length()) : property;
     }
 
-    /** Replaces the errors that a trailing comment has caused with one error that names it, and masks joined secrets. */
-    private List<String> explained(List<String> errors) {
-        List<String> explained = new ArrayList<>();
-        CommentCheck comments = new CommentCheck(this);
-        for (String error : errors) {
-            String cause = comments.explain(error);
-            if (cause.equals(error) || !explained.contains(cause)) {
-                explained.add(cause);
+    /** Returns the errors sorted by their line in zoo.cfg. Errors without such a line come last, in the order found. */
+    List<Problem> errors() {
+        List<Problem> errors = problems(true);
+        if (errors.size() > 1) {
+            errors.sort(Comparator.comparingInt(error ->
+                    error.line() > 0 && error.source().equals(file.toString()) ? error.line() : Integer.MAX_VALUE));
+        }
+        return errors;
+    }
+
+    List<Problem> warnings() {
+        return problems(false);
+    }
+
+    private List<Problem> problems(boolean areErrors) {
+        List<Problem> selected = new ArrayList<>();
+        for (Problem problem : problems) {
+            if (problem.kind().isError() == areErrors) {
+                selected.add(problem);
             }
         }
-        explained.replaceAll(Secrets::shownText);
-        return explained;
+        return selected;
     }
 
-    /**
-     * A value that the server reads.
-     *
-     * @param line the line that sets it; null for a JVM option
-     * @param name the key of the line, or the full name of the option
-     */
-    record Given(@Nullable Setting line, String name, String value) {
-        String key() {
-            return name.startsWith(PREFIX) ? name.substring(PREFIX.length()) : name;
-        }
+    boolean hasErrors() {
+        return !problems(true).isEmpty();
+    }
 
-        /** Returns the text with which every message about this value starts. */
-        String subject() {
-            return line == null ? optionText(name, value, "") : line.subject();
-        }
+    /** Forgets the problems that have been found so far. */
+    void clearProblems() {
+        problems.clear();
     }
 
     /** Returns the lines and JVM options that set supported keys and are not overridden. */
-    List<Given> given() {
-        List<Given> given = new ArrayList<>();
-        for (Map<String, Setting> byKey : List.of(settings, memberSettings)) {
-            for (Setting line : byKey.values()) {
-                given.add(new Given(line, line.key(), line.value()));
-            }
-        }
-        for (String name : options) {
-            Given option = new Given(null, name, Objects.requireNonNullElse(systemProperty(name), ""));
-            boolean isRead = name.startsWith(PREFIX)
-                    ? ConfigKeys.isPrefixedOption(option.key())
-                    : ConfigKeys.isUnprefixedOption(name);
-            if (isRead && !settings.containsKey(option.key())) {
+    List<Setting> given() {
+        List<Setting> given = new ArrayList<>(settings.values());
+        given.addAll(memberSettings.values());
+        for (Setting option : options()) {
+            if (isRead(option) && !settings.containsKey(option.name())) {
                 given.add(option);
             }
         }
         return given;
     }
 
-    private int lineOf(String problem) {
-        String prefix = file + ":";
-        int end = problem.indexOf(": ", prefix.length() - 1);
-        if (!problem.startsWith(prefix) || end <= prefix.length()) {
-            return Integer.MAX_VALUE;
+    private static boolean isRead(Setting option) {
+        return option.key().startsWith(PREFIX)
+                ? ConfigKeys.isPrefixedOption(option.name())
+                : ConfigKeys.isUnprefixedOption(option.key());
+    }
+
+    /** Returns the JVM options, sorted by name. */
+    List<Setting> options() {
+        List<Setting> all = new ArrayList<>();
+        for (String name : options) {
+            String value = systemProperty(name);
+            if (value != null) {
+                all.add(Setting.option("", name, value));
+            }
         }
-        return Integer.parseInt(problem, prefix.length(), end, DECIMAL);
-    }
-
-    /** Returns the mutable list of errors, one line each. */
-    List<String> problems() {
-        return problems;
-    }
-
-    /** Returns the mutable list of warnings, one line each. */
-    List<String> warnings() {
-        return warnings;
-    }
-
-    /** Returns the warnings with joined secrets masked. */
-    List<String> shownWarnings() {
-        return warnings.stream().map(Secrets::shownText).toList();
+        return all;
     }
 
     /** Supplies the contents of files that do not exist yet. */
@@ -152,9 +138,35 @@ final class Settings implements ConfigErrorSink {
         unwritten = Map.copyOf(textByFile);
     }
 
-    /** Records the names of the JVM options. */
+    /** Records the names of the JVM options, and reports those that have no effect. The file must have been read. */
     void addOptions(Collection<String> propertyNames) {
         options.addAll(propertyNames);
+        for (Setting option : options()) {
+            String name = option.key();
+            // Compat: in ZooKeeper, keys in the file override system properties.
+            if (name.startsWith(PREFIX) ? isInFile(option.name()) : settings.containsKey(name)) {
+                continue;
+            }
+            if (isRead(option)) {
+                checkJoinedSecret(option, Objects.requireNonNullElse(systemProperties.apply(name), ""));
+            } else if (KeySpelling.isUnreadOption(name)
+                    && !IgnoredZooKeeperKeys.isHarmless(option.name(), option.value())) {
+                // Other code in this process can have options with such names.
+                boolean isShared = !name.startsWith(PREFIX) || IgnoredZooKeeperKeys.isForClientsToo(option.name());
+                if (!isShared || KeySpelling.suggestion(name) != null) {
+                    report(Kind.WARNING, option, KeySpelling.advice(option));
+                }
+            }
+        }
+    }
+
+    private void checkJoinedSecret(Setting parseable, String written) {
+        if (!parseable.value().equals(written) && !TrailingComment.isIn(parseable.value())) {
+            report(
+                    Kind.IGNORED_SECURITY,
+                    parseable,
+                    "contains another setting with a secret; put each setting on its own line");
+        }
     }
 
     /** Returns the sorted keys that start with {@code prefix}, from both the file and the JVM options. */
@@ -173,9 +185,12 @@ final class Settings implements ConfigErrorSink {
         return text == null ? limit.read(path) : text.getBytes(StandardCharsets.ISO_8859_1);
     }
 
-    /** Records a line, whether or not it has an effect. */
-    void addLine(Setting setting) {
+    /** Records a line, whether or not it has an effect. Returns it with the {@linkplain Secrets#parseable value to parse}. */
+    Setting addLine(Setting written) {
+        Setting setting = written.withValue(Secrets.parseable(written.key(), written.value()));
+        checkJoinedSecret(setting, written.value());
         lines.add(setting);
+        return setting;
     }
 
     /** Returns all lines in the order in which they were read. */
@@ -193,9 +208,9 @@ final class Settings implements ConfigErrorSink {
         Setting earlier = memberSettings.put(setting.key(), setting);
         if (earlier != null && earlier.value().equals(setting.value())) {
             memberSettings.put(setting.key(), earlier);
-            warnings.add(setting.problem("duplicates line " + earlier.line()));
+            report(Kind.WARNING, setting, "duplicates line " + earlier.line());
         } else if (earlier != null) {
-            warnings.add(setting.problem("overrides line " + earlier.line() + "; ids must be unique"));
+            report(Kind.WARNING, setting, "overrides line " + earlier.line() + "; ids must be unique");
         }
     }
 
@@ -203,18 +218,20 @@ final class Settings implements ConfigErrorSink {
     void add(Setting setting) {
         Setting earlier = settings.put(setting.key(), setting);
         if (earlier != null) {
-            warnings.add(setting.problem("overrides line " + earlier.line() + KeyAdvice.forOverride(earlier, setting)));
+            report(Kind.WARNING, setting, "overrides line " + earlier.line());
         }
     }
 
-    /** Records that the file has a line for {@code key} that has no effect. */
-    void addWithoutEffect(String key) {
-        withoutEffect.add(key);
-    }
-
-    /** Records that {@code setting} is probably a misspelling of {@code key}. */
-    void addMisspelled(String key, Setting setting) {
-        misspelled.put(key, setting);
+    /** Records and reports a line that has no effect. {@link NearMisses} adds an error if the server is less protected without it. */
+    void addWithoutEffect(Setting setting) {
+        withoutEffect.add(setting.key());
+        if (!IgnoredZooKeeperKeys.isHarmless(setting.key(), setting.value())) {
+            report(Kind.WARNING, setting, KeySpelling.advice(setting));
+            String meant = KeySpelling.suggestion(setting.key());
+            if (meant != null && ConfigKeys.isSupported(meant)) {
+                misspelled.put(meant, setting);
+            }
+        }
     }
 
     /** Returns whether the file has a line for {@code key}, even one without effect. */
@@ -238,52 +255,59 @@ final class Settings implements ConfigErrorSink {
         return line(key.name());
     }
 
-    @Override
-    public void add(Key<?> key, String text) {
-        add(key.name(), text);
+    /** Runs {@code reader}, whose errors are of this kind unless they name their own. A kind that is no error applies to all of them. */
+    <T extends @Nullable Object> T withErrorsOf(Kind kind, Supplier<T> reader) {
+        Kind outer = errorKind;
+        errorKind = kind;
+        try {
+            return reader.get();
+        } finally {
+            errorKind = outer;
+        }
     }
 
-    void warn(Key<?> key, String text) {
-        warn(key.name(), text);
+    /** Reports a problem with a file, or with a line that has no setting. {@code line} is 0 for the whole file. */
+    void report(Kind kind, Path source, int line, String detail) {
+        problems.add(new Problem(kind, source.toString(), line, "", null, detail));
     }
 
-    @Override
-    public void addDirectory(Key<?> key, String text) {
-        directoryProblems++;
-        add(key, text);
+    void report(Kind kind, Setting setting, String detail) {
+        problems.add(setting.problem(kind, detail));
     }
 
+    /** Reports a problem with the value of {@code key}, at its line or JVM option if it has one. */
     @Override
-    public void addProbableMistake(String key, String text) {
-        warn(key, text);
+    public void report(Kind named, String key, String detail) {
+        Kind kind = named == Kind.INVALID || (named.isError() && !errorKind.isError()) ? errorKind : named;
+        Setting setting = origin(key);
+        Setting meant = misspelled.get(key);
+        if (setting != null) {
+            report(kind, setting, kind.isError() && setting.hasComment() ? TrailingComment.ADVICE : detail);
+        } else if (meant != null) {
+            report(kind, meant, "is unknown, so " + key + " is missing; correct the spelling");
+        } else {
+            problems.add(new Problem(kind, file.toString(), 0, key, null, detail));
+        }
+    }
+
+    private @Nullable Setting origin(String key) {
+        Setting line = line(key);
+        String property = systemProperty(key) != null ? key : PREFIX + key;
+        String value = systemProperty(property);
+        return line != null || value == null ? line : Setting.option("", property, value);
     }
 
     /** Adds an error about a setting with which ZooKeeper starts. */
-    void refuse(Restriction restriction, Key<?> key, String text) {
-        int first = problems.size();
-        add(key, text);
-        attribute(restriction, first);
+    void refuse(Kind kind, Key<?> key, String detail) {
+        report(kind, key.name(), detail);
     }
 
-    /** Attributes the errors from index {@code first} on to a restriction, unless they already have one. */
-    void attribute(Restriction restriction, int first) {
-        for (String problem : problems.subList(first, problems.size())) {
-            restrictionByProblem.putIfAbsent(problem, restriction);
-        }
+    void warn(Key<?> key, String detail) {
+        warn(key.name(), detail);
     }
 
-    /** Returns the errors that are attributed to a restriction, by its ID. */
-    Map<String, List<String>> refusals() {
-        Map<String, List<String>> refusals = new HashMap<>();
-        for (String problem : problems) {
-            Restriction restriction = restrictionByProblem.get(problem);
-            if (restriction != null) {
-                refusals.computeIfAbsent(restriction.id(), id -> new ArrayList<>())
-                        .add(problem);
-            }
-        }
-        refusals.replaceAll((id, errors) -> explained(errors));
-        return refusals;
+    void warn(String key, String detail) {
+        report(Kind.WARNING, key, detail);
     }
 
     /** Replaces a parsed number with the nearest usable one, and warns. */
@@ -292,63 +316,16 @@ final class Settings implements ConfigErrorSink {
         parsed.put(key, value);
     }
 
-    /** Adds a warning about {@code key}. */
-    void warn(String key, String text) {
-        warnings.add(textOf(key, text));
-    }
-
-    /** Returns whether all errors concern the state of directories. */
-    boolean isOnlyDirectories() {
-        return directoryProblems == problems.size();
-    }
-
     /** Returns whether the file sets the key. */
     boolean has(Key<?> key) {
         return settings.containsKey(key.name());
     }
 
-    /** Adds an error about {@code key}, with its line or JVM option if it has one. */
-    @Override
-    public void add(String key, String text) {
-        problems.add(textOf(key, text));
-    }
-
-    private String textOf(String key, String text) {
-        Setting setting = line(key);
-        String property = systemProperty(key) != null ? key : PREFIX + key;
-        String value = systemProperty(property);
-        if (setting != null) {
-            return setting.problem(text);
-        }
-        Setting meant = misspelled.get(key);
-        if (value == null && meant != null) {
-            return meant.problem("is unknown, so " + key + " is missing; correct the spelling");
-        }
-        return value != null ? optionText(property, value, text) : file + ": " + key + ": " + text;
-    }
-
     /** Returns a system property by its full name, such as jute.maxbuffer, or null if it is not set. */
     @Nullable
     String systemProperty(String name) {
-        return systemProperties.apply(name);
-    }
-
-    static String optionText(String property, String value, String text) {
-        return "-D" + property + "=" + Excerpt.ofValue(Secrets.shown(property, value)) + ": " + text;
-    }
-
-    /** Warns about a JVM option that is unsupported or probably misspelled. */
-    void checkOption(String property) {
-        String key = property.startsWith(PREFIX) ? property.substring(PREFIX.length()) : "";
-        String value = systemProperty(property);
-        // Compat: in ZooKeeper, keys in the file override system properties.
-        if (value == null || isInFile(key) || settings.containsKey(property)) {
-            return;
-        }
-        String warning = KeyAdvice.forOption(property, value);
-        if (warning != null) {
-            warnings.add(optionText(property, value, warning));
-        }
+        String value = systemProperties.apply(name);
+        return value == null ? null : Secrets.parseable(name, value);
     }
 
     /** Returns the value in the file, or else the system property {@code zookeeper.<key>}, or else null. */
@@ -387,14 +364,11 @@ final class Settings implements ConfigErrorSink {
         } else {
             text = key.source() == Key.Source.FILE && !has(key) ? null : text(key.name());
         }
-        int known = problems.size();
+
         T value = text == null && key.source() == Key.Source.ANY
                 ? key.parseUnprefixed(systemProperty(key.name()), this)
                 : key.parse(text, otherwise, this);
-        if (text != null && problems.size() > known && TrailingComment.isIn(text)) {
-            // The error stands. The intended value keeps it from causing errors on other lines.
-            value = key.parse(TrailingComment.removeFrom(text), otherwise, this);
-        }
+
         parsed.put(key, value);
         return value;
     }

@@ -1,5 +1,6 @@
 package io.matriarch.server.config;
 
+import io.matriarch.server.config.Problem.Kind;
 import io.matriarch.server.config.QuorumTls.ClientAuth;
 import io.matriarch.server.config.QuorumTls.Use;
 import java.security.Security;
@@ -137,7 +138,7 @@ final class SslKeys {
     @Nullable
     QuorumTls tls(Settings settings, Direction direction, boolean isSpoken, boolean isUnified, boolean isReloaded) {
         if (!settings.get(contextSupplier).isEmpty()) {
-            settings.refuse(Restriction.PLUGIN, contextSupplier, "is not supported; remove this key");
+            settings.refuse(Kind.PLUGIN, contextSupplier, "is not supported; remove this key");
         }
         ClientAuth auth = settings.get(clientAuth);
 

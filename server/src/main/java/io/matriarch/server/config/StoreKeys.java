@@ -2,6 +2,7 @@ package io.matriarch.server.config;
 
 import io.matriarch.keys.internal.FileLimit;
 import io.matriarch.keys.internal.KeyStoreLoader;
+import io.matriarch.storage.TextFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -114,15 +115,12 @@ final class StoreKeys {
         }
         try {
             return KeyStoreFile.readPassword(Path.of(path));
-        } catch (FileLimit.TooLargeException e) {
-            settings.add(passwordPath, "cannot be read: " + e.getMessage());
-            return null;
         } catch (IOException | InvalidPathException e) {
-            // Omit the exception's message, which quotes the path. The value could be a password entered by mistake.
+            // The value could be the password itself, so the reason omits the path.
+            String reason = e instanceof IOException failure ? TextFiles.describeReadError(failure) : "invalid path";
             settings.add(
                     passwordPath,
-                    "cannot be read: " + e.getClass().getSimpleName() + "; must be the path of a file that contains"
-                            + " the password");
+                    "cannot be read: " + reason + "; must be the path of a file that contains the password");
             return null;
         }
     }

@@ -39,7 +39,7 @@ public final class ToolConfig {
         Path dataDir = settings.get(DataKeys.DATA_DIR).orElse(null);
         Path dataLogDir = settings.get(DataKeys.DATA_LOG_DIR).orElse(null);
         if (dataDir == null) {
-            if (settings.problems().isEmpty()) {
+            if (!settings.hasErrors()) {
                 settings.add(DataKeys.DATA_DIR, "is missing; specify the zoo.cfg of a server");
             }
             throw refusal(settings);
@@ -84,7 +84,8 @@ public final class ToolConfig {
             String jaas = values.get(QUORUM_JAAS);
             Settings settings = new Settings(
                     file, name -> jaas != null && name.equals(JaasFile.OPTION) ? jaas : System.getProperty(name));
-            values.forEach((key, value) -> settings.add(new Setting(file.toString(), 0, key, value)));
+            values.forEach((key, value) ->
+                    settings.add(settings.addLine(new Setting(file.toString(), 0, key, value, Setting.Form.LINE))));
             return settings;
         }
 
@@ -110,8 +111,8 @@ public final class ToolConfig {
         for (String candidate : known) {
             int distance = candidate.endsWith("." + key) || key.endsWith("." + candidate)
                     ? 0
-                    : KeySpelling.distance(key.toLowerCase(Locale.ROOT), candidate.toLowerCase(Locale.ROOT));
-            if (distance < least) {
+                    : KeySpelling.distance(key.toLowerCase(Locale.ROOT), candidate.toLowerCase(Locale.ROOT), least);
+            if (distance >= 0 && distance < least) {
                 least = distance;
                 nearest = candidate;
             }
@@ -124,18 +125,18 @@ public final class ToolConfig {
         if (!new ConfigFiles(settings).read()) {
             throw refusal(settings);
         }
-        settings.problems().clear();
+        settings.clearProblems();
         return settings;
     }
 
     private static <T> T valid(Settings settings, T result) {
-        if (!settings.problems().isEmpty()) {
+        if (settings.hasErrors()) {
             throw refusal(settings);
         }
         return result;
     }
 
     private static ConfigException refusal(Settings settings) {
-        return new ConfigException(settings.file().toString(), settings.orderedProblems(), false);
+        return new ConfigException(settings.file().toString(), settings.errors());
     }
 }

@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 
 /**
  * Recognizes a comment after a value. Compat: a properties file has no such comments, so the text remains part of the value. {@link
- * CommentCheck} reports it.
+ * NearMisses} reports it.
  */
 final class TrailingComment {
     static final String ADVICE =
@@ -24,11 +24,6 @@ final class TrailingComment {
     static String removeFrom(String value) {
         int start = startIn(value);
         return start < 0 ? value : value.substring(0, start).strip();
-    }
-
-    /** Returns whether the value has a comment character in any position. Valid paths and passwords have them too. */
-    static boolean mayBeIn(String value) {
-        return value.contains("#") || value.contains(" !");
     }
 
     private static int startIn(String value) {

@@ -1,6 +1,7 @@
 package io.matriarch.server.config;
 
 import io.matriarch.keys.internal.FileLimit;
+import io.matriarch.server.config.Problem.Kind;
 import io.matriarch.storage.TextFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -41,7 +42,11 @@ final class UnreadJvmFlags {
                         .filter(line -> !line.strip().startsWith("#"))
                         .forEach(line -> check(file.toString(), line));
             } catch (IOException e) {
-                settings.warnings().add(file + ": cannot be read, so any JVM options in it were not checked: " + e);
+                settings.report(
+                        Kind.WARNING,
+                        file,
+                        0,
+                        "cannot be read, so any JVM options in it were not checked: " + TextFiles.describeReadError(e));
             }
         }
         check("SERVER_JVMFLAGS", serverFlags == null ? "" : serverFlags);
@@ -61,23 +66,20 @@ final class UnreadJvmFlags {
         if (settings.isInFile(key)) {
             return;
         }
-        String shown = where + ": -D" + name + "=" + Secrets.shown(name, value) + ": ";
+        Setting option = Setting.option(where, name, value);
         String remedy = ConfigKeys.isSupported(key) && !ConfigKeys.isPrefixedOption(key)
-                ? KeyAdvice.remedy(key, true)
+                ? KeySpelling.remedy(key, true)
                 : "move it to JVMFLAGS";
         Key<?> declared = ConfigKeys.find(key);
         if (declared != null && declared.rejectsClientsWith(value)) {
-            settings.problems()
-                    .add(shown + "Matriarch does not read options from here, so it would serve clients that this"
+            settings.report(
+                    Kind.IGNORED_SECURITY,
+                    option,
+                    "Matriarch does not read options from here, so it would serve clients that this"
                             + " setting rejects; " + remedy);
-        } else if (ConfigKeys.isSupported(key) || (ConfigKeys.isJvmOption(name) && !isForTheJvm(name))) {
-            settings.warnings()
-                    .add(shown + "has no effect because Matriarch does not read options from here; " + remedy);
+        } else if (ConfigKeys.isSupported(key) || ConfigKeys.isJvmOption(name) || name.startsWith("java.security.")) {
+            settings.report(
+                    Kind.WARNING, option, "has no effect because Matriarch does not read options from here; " + remedy);
         }
-    }
-
-    /** Of the JVM's own options, only the security options affect how the server behaves. */
-    private static boolean isForTheJvm(String name) {
-        return name.startsWith("java.") && !name.startsWith("java.security.");
     }
 }

@@ -7,8 +7,10 @@ import io.matriarch.core.database.MemoryBudget;
 import io.matriarch.core.request.MultiReadLimits;
 import io.matriarch.core.request.ZnodeConfig;
 import io.matriarch.server.config.Key.Feature;
+import io.matriarch.server.config.Problem.Kind;
 import io.matriarch.server.internal.Internal;
 import io.matriarch.wire.ServerId;
+import java.util.List;
 
 /**
  * The settings for the kinds, sizes and expiry of znodes.
@@ -121,9 +123,8 @@ public final class ZnodeKeys {
 
     /** Deviation: ZooKeeper ignores an invalid value. Here that would leave no limit on the operations. */
     static void checkMultiRead(Settings settings) {
-        int first = settings.problems().size();
-        settings.parse(MULTI_READ_OPS, MULTI_READ_BYTES);
-        settings.attribute(Restriction.IGNORED_SECURITY, first);
+        settings.withErrorsOf(
+                Kind.IGNORED_SECURITY, () -> List.of(settings.get(MULTI_READ_OPS), settings.get(MULTI_READ_BYTES)));
     }
 
     static void checkServerId(Settings settings, ServerId self) {

@@ -3,7 +3,8 @@
  * code that embeds a server.
  *
  * <p>Each {@code *Keys} class declares the settings of one subject, and {@code ConfigReader} evaluates them in order. The {@code *Rules}
- * classes validate the result, whether it came from a file or from code.
+ * classes validate the result, whether it came from a file or from code. Each error or warning is a {@code Problem}, which holds no
+ * secret and is formatted only for output.
  *
  * <p>Source: SURFACE-1 and SURFACE-2, ELECTION-5. May use: wire, core, storage, server.auth.
  */

@@ -43,19 +43,37 @@ class JaasFileTest {
             assertThat(read(text).clientAccess().sasl().acceptor()).isEqualTo(USERS);
             assertThat(read(text).warnings()).isEmpty();
         }
+        byte[] latin1 = ("// \u00fc\n" + FILE.replace("€", "\\\\")).getBytes(ISO_8859_1);
+        assertThat(read(latin1, "", "").clientAccess().sasl()).isNotNull();
+        assertThat(read(latin1, "", "").warnings()).isEmpty();
+    }
+
+    @Test
+    void textThatTheJdkWouldMisread_isRefusedWithTheCause() {
         String marked = "\ufeff" + FILE;
         for (byte[] content : List.of(
                 marked.getBytes(UTF_8),
                 marked.getBytes(UTF_16LE),
                 marked.getBytes(UTF_16BE),
-                FILE.getBytes(UTF_16LE),
-                ("Client { a.B required; };\n" + marked).getBytes(UTF_8),
-                FILE.replace(' ', '\u00a0').getBytes(UTF_8),
-                FILE.replace("user_", "\u200buser_").getBytes(UTF_8))) {
-            ServerConfig config = read(content, "", "");
-            assertThat(config.clientAccess().sasl().acceptor()).isEqualTo(USERS);
-            assertThat(config.warnings()).singleElement().asString().contains("ZooKeeper");
+                FILE.getBytes(UTF_16LE))) {
+            assertThatThrownBy(() -> read(content, "", "")).hasMessageContaining("byte order mark");
         }
+        for (String text : List.of("Client { a.B required; };\n" + marked, FILE.replace("Server ", "Server\u00a0"))) {
+            assertThatThrownBy(() -> read(text)).hasMessageContaining("invisible");
+        }
+    }
+
+    @Test
+    void propertyOfTheCheckedServer_isExpanded() throws IOException {
+        Path jaas = Files.writeString(dir.resolve("jaas.conf"), FILE.replace("\"b\"", "\"${password.of.bob}\""));
+        Path file = Files.writeString(dir.resolve("zoo.cfg"), "dataDir=" + dir);
+
+        ConfigCheck check =
+                ConfigCheck.of(file, Map.of(JaasFile.OPTION, jaas.toString(), "password.of.bob", "b"), Map.of());
+
+        assertThat(check.config().orElseThrow().clientAccess().sasl().acceptor())
+                .isEqualTo(USERS);
+        assertThat(System.getProperty("password.of.bob")).isNull();
     }
 
     @Test
@@ -73,22 +91,23 @@ class JaasFileTest {
     void syntaxErrorGivesTheLineAndNoPassword() {
         Map.of(
                         "# users\n" + FILE,
-                        "line 1: expected a section name; comments start with //",
+                        "line 1",
                         FILE.replace('"', '\''),
-                        "line 3: expected a value in double quotes",
+                        "line 3",
                         FILE.replace("2\"", "2\","),
-                        "line 3: expected an option or ';'; separate options with spaces",
+                        "line 3",
                         FILE.replace("};", "}"),
-                        "line 5: expected ';'",
+                        "semicolons",
                         FILE.replace("user_ann=", "; user_ann "),
-                        "line 3: expected required",
+                        "semicolons",
                         FILE.replace("hunter€2", "${hunter}"),
-                        "line 3: a value refers to a system property",
+                        "${property}",
                         FILE + FILE,
-                        "line 6: section Server is defined twice")
+                        "no section is repeated")
                 .forEach((text, fact) -> assertThatThrownBy(() -> read(text))
                         .hasMessageContaining(fact)
-                        .hasMessageNotContaining("hunter"));
+                        .hasMessageNotContaining("hunter")
+                        .hasMessageNotContaining("HUNTER"));
     }
 
     @Test
@@ -103,19 +122,17 @@ class JaasFileTest {
                 "/* users\n" + FILE,
                 "no sections",
                 "Server { };",
-                "no login module",
+                "no sections with a login module",
                 FILE.replace("Server", "ZooKeeper"),
                 "sasl.serverconfig=ZooKeeper",
                 "Server { a.B required username=ann password=x; };",
                 "no user_NAME",
                 FILE.replace("user_bob", "User_bob"),
-                "write it as user_bob",
+                "retype it as user_NAME",
+                FILE.replace("user_bob", "\u200buser_bob"),
+                "retype it as user_NAME",
                 FILE.replace("user_bob", "alternate_bob"),
                 "without user_bob",
-                FILE.replace("user_bob", "user_ann"),
-                "sets user_ann again",
-                FILE.replace("\"b\"", "“b”"),
-                "typographic quotes",
                 FILE.replace("};", "a.Krb5LoginModule required storeKey=true; };"),
                 "uses Kerberos");
         for (Map.Entry<String, String> each : doubtful.entrySet()) {
@@ -127,7 +144,7 @@ class JaasFileTest {
         assertThat(read(FILE.replace('€', 'é').getBytes(ISO_8859_1), "", "").warnings())
                 .singleElement()
                 .asString()
-                .contains("line 3", "UTF-8");
+                .contains("user_ann", "UTF-8");
         String others = "Client { a.B required username=a password=b; };" + FILE.replace("Server", "QuorumServer")
                 + FILE.replace("Server", "KafkaServer");
         assertThat(read(others).warnings()).isEmpty();

@@ -68,25 +68,10 @@ class KeyAdviceTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "admin.port, did you mean admin.serverPort?",
-        "admin.address, did you mean admin.serverAddress?",
-        "metricsProvider.port, did you mean metricsProvider.httpPort?",
-        "leaderPort, check the spelling",
-        ";old, start a comment with #"
-    })
+    @CsvSource({"admin.serverport, did you mean admin.serverPort?", "leaderPort, check the spelling"})
     void otherMistakes_getAdviceWithRealKeys(String typed, String advice) {
         assertThat(message(typed)).contains(advice);
         assertThat(check(typed + "=1", Map.of()).exitCode()).isZero();
-    }
-
-    @Test
-    void secondWhitelist_isToldWhichWordsItDisables() {
-        String key = "4lw.commands.whitelist=";
-        assertThat(last(check(key + "ruok, mntr,cons\n" + key + "cons,dump", Map.of())
-                        .lines()))
-                .contains("disables mntr,ruok", key + "cons,dump,mntr,ruok");
-        assertThat(last(check(key + "ruok\n" + key + "*", Map.of()).lines())).doesNotContain("disables");
     }
 
     /** Returns keys of the file, and JVM options, which start with -D. Each name gets one kind of misspelling. */
@@ -108,7 +93,7 @@ class KeyAdviceTest {
             case JVM_OPTION -> List.of("-D");
             case ANY -> List.of("", "-Dzookeeper.", "-D");
         };
-        String suffix = key.source() == Key.Source.MEMBERSHIP ? "\\d*" : key.isPrefix() ? ".+" : "";
+        String suffix = key.source() == Key.Source.MEMBERSHIP ? "(\\d*|N)" : key.isPrefix() ? ".+" : "";
         return prefixes.stream().anyMatch(prefix -> typed.matches(Pattern.quote(prefix + key) + suffix));
     }
 

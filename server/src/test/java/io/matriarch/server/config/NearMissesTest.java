@@ -174,9 +174,11 @@ class NearMissesTest {
         keys.addAll(ConfigKeys.supported());
         for (String key : keys) {
             String option = key.startsWith(Settings.PREFIX) ? key : Settings.PREFIX + key;
-            assertThat(KeySpelling.ofProperty(option)).as(option).isNull();
+            if (KeySpelling.isUnreadOption(option)) {
+                assertThat(KeySpelling.protectiveKey(option)).as(option).isNull();
+            }
             if (!ConfigKeys.isSupported(key)) {
-                assertThat(KeySpelling.ofFileKey(key)).as(key).isNull();
+                assertThat(KeySpelling.protectiveKey(key)).as(key).isNull();
             }
         }
     }

@@ -73,6 +73,9 @@ class OversizedInputTest {
         for (int size = 1 << 17; size <= 1 << 20; size *= 2) {
             byte[] bytes = new byte[size];
             random.nextBytes(bytes);
+            for (int i = 0; i < size; i++) {
+                bytes[i] = bytes[i] == 0 ? 1 : bytes[i]; // a zero byte is refused earlier
+            }
             Path file = Files.write(dir.resolve("zoo.cfg"), bytes);
 
             assertThat(refusalOf(file).problems()).singleElement().asString().contains(file.toString(), "unknown keys");

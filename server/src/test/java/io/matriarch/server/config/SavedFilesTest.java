@@ -39,9 +39,7 @@ class SavedFilesTest {
                         new Saved(ISO_8859_1, false),
                         new Saved(UTF_8, true),
                         new Saved(UTF_16LE, true),
-                        new Saved(UTF_16BE, true),
-                        new Saved(UTF_16LE, false),
-                        new Saved(UTF_16BE, false))
+                        new Saved(UTF_16BE, true))
                 .map(saved -> DynamicTest.dynamicTest(saved.toString(), () -> check(saved)));
     }
 
@@ -61,6 +59,26 @@ class SavedFilesTest {
         assertThat(config.self()).isEqualTo(new ServerId(2));
         assertThat(config.members()).hasSize(3);
         assertThat(config.warnings()).isEqualTo(List.of());
+    }
+
+    @Test
+    void utf16WithoutAMark_isRefusedWithTheCause() throws IOException {
+        Path file = Files.write(dir.resolve("zoo.cfg"), new Saved(UTF_16LE, false).bytes("dataDir=" + dir));
+
+        assertThat(new ConfigReader(file, property -> null).check().problems())
+                .singleElement()
+                .asString()
+                .contains("UTF-16");
+    }
+
+    @Test
+    void secretFile_canHaveALatin1Comment() throws IOException {
+        Path secrets = Files.writeString(dir.resolve("secrets"), "# ge\u00e4ndert\n" + "a".repeat(32), ISO_8859_1);
+        Path file = Files.writeString(
+                dir.resolve("zoo.cfg"), "dataDir=" + dir + "\nmatriarch.session.secretFile=" + secrets);
+
+        assertThat(new ConfigReader(file, property -> null).read().get(IsolationKeys.SESSION_SECRETS))
+                .isPresent();
     }
 
     @Test

@@ -165,7 +165,7 @@ class ServerConfigTest {
                                 + " group",
                         cfg(11) + "group.2=2:3:4:5: there is no line server.5; add it, or remove 5 from this group",
                         cfg(12) + "weight.1=-1: must be a whole number from 0 to 2147483647",
-                        cfg(13) + "weight.x=1: the suffix after 'weight.' must be a number",
+                        cfg(13) + "weight.x=***: the suffix after 'weight.' must be a number",
                         cfg(15) + "group.3=a: must be a colon-separated list of server ids, such as 1:2:3");
         assertThat(problemsOf("group.1=1:2\n"))
                 .containsExactly(cfg(10) + "group.1=1:2: server 3 is in no group; put every participant in a group,"
@@ -262,7 +262,7 @@ class ServerConfigTest {
         Path file = write("dataDir=%s\nclientPort=1\nlocalSessionsEnabled=true\nreadonlymode.enabled=true\n");
         ServerConfig config = new ConfigReader(file, property -> null).read();
         assertThat(config.sessionRules()).isEqualTo(new SessionRules(true, false, false));
-        assertThat(config.warnings()).singleElement().asString().contains("-Dreadonlymode.enabled=true");
+        assertThat(config.warnings()).singleElement().asString().contains("-Dreadonlymode.enabled");
 
         Map<String, String> properties =
                 Map.of("readonlymode.enabled", "TRUE", "zookeeper.localSessionsUpgradingEnabled", "true");
@@ -278,7 +278,7 @@ class ServerConfigTest {
                 .containsExactly(
                         cfg(3) + "flushDelay=5: has no effect: pending writes are batched and fsynced as soon as the"
                                 + " disk is idle",
-                        cfg(4) + "tickTme=9: is unknown and has no effect; did you mean tickTime?",
+                        cfg(4) + "tickTme=***: is unknown and has no effect; did you mean tickTime?",
                         cfg(5) + "clientPort=2: overrides line 2");
     }
 
@@ -380,13 +380,14 @@ class ServerConfigTest {
         Path dataLogDir = dir.resolve("log");
         List<String> reported = new ArrayList<>();
 
-        new DirectoryRules((key, text) -> reported.add(key + ": " + text), path -> !path.equals(dir))
+        new DirectoryRules((kind, key, text) -> reported.add(key + ": " + text), path -> !path.equals(dir))
                 .check(dataDir, dataLogDir);
         // A writable version-2 is enough.
-        new DirectoryRules((key, text) -> reported.add(key + ": " + text), path -> !path.endsWith("log"))
+        new DirectoryRules((kind, key, text) -> reported.add(key + ": " + text), path -> !path.endsWith("log"))
                 .check(dataDir, dataLogDir);
-        new DirectoryRules((key, text) -> reported.add(key + ": " + text), dir::equals).check(dataDir, dataLogDir);
-        new DirectoryRules((key, text) -> reported.add(key + ": " + text), path -> !path.endsWith("version-2"))
+        new DirectoryRules((kind, key, text) -> reported.add(key + ": " + text), dir::equals)
+                .check(dataDir, dataLogDir);
+        new DirectoryRules((kind, key, text) -> reported.add(key + ": " + text), path -> !path.endsWith("version-2"))
                 .check(dataDir, dataLogDir);
 
         assertThat(reported)
@@ -412,18 +413,6 @@ class ServerConfigTest {
     }
 
     @Test
-    void continuationsAndEscapesMatchZooKeeper() {
-        List<Setting> settings = ConfigFile.parse("f", "# c\\\na=1\\\n  2\n\n! x\nb : q\\u0041 \nc\\=d=e\nz=\\uZZ\n");
-
-        assertThat(settings)
-                .containsExactly(
-                        new Setting("f", 2, "a", "12"),
-                        new Setting("f", 6, "b", "qA"),
-                        new Setting("f", 7, "c=d", "e"),
-                        new Setting("f", 8, ConfigFile.MALFORMED, "z=\\uZZ"));
-    }
-
-    @Test
     void builderListsAllProblemsToo() {
         assertThatThrownBy(
                         () -> ServerConfig.builder().tickMillis(0).snapCount(1).build())
@@ -438,11 +427,11 @@ class ServerConfigTest {
     void anUnwritableLockFileIsNamed() throws IOException {
         Path lock = dir.resolve("matriarch.lock");
         List<String> errors = new ArrayList<>();
-        DirectoryRules rules = new DirectoryRules((key, text) -> errors.add(text), path -> !path.equals(lock));
+        DirectoryRules rules = new DirectoryRules((kind, key, text) -> errors.add(text), path -> !path.equals(lock));
 
         rules.check(dir, null);
         Files.createFile(lock);
-        new DirectoryRules((key, text) -> errors.add(text), DirectoryRules::isUsable).check(dir, null);
+        new DirectoryRules((kind, key, text) -> errors.add(text), DirectoryRules::isUsable).check(dir, null);
         assertThat(errors).isEmpty();
 
         rules.check(dir, null);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.ConfigLine.Effect;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -61,7 +62,7 @@ class TypedSettingsTest {
         List<String> wrong = new ArrayList<>();
         for (Key<?> key : ConfigKeys.all()) {
             for (String typed : spellings(key)) {
-                List<String> usual = errorsElsewhere(typed, check(typed, valueOf(key)));
+
                 for (String comment : COMMENTS) {
                     ConfigCheck check = check(typed, valueOf(key) + comment);
                     ConfigLine line = lineOf(typed, check);
@@ -72,37 +73,11 @@ class TypedSettingsTest {
                             || check.toString().contains(SECRET)
                             || losesProtection(key, check)) {
                         wrong.add(line.toString());
-                    } else if (!usual.containsAll(errorsElsewhere(typed, check))) {
-                        wrong.add(typed + comment + " causes " + errorsElsewhere(typed, check));
                     }
                 }
             }
         }
         assertThat(wrong).isEmpty();
-    }
-
-    /** Returns the errors on other lines that do not name the comment. */
-    private List<String> errorsElsewhere(String typed, ConfigCheck check) {
-        Stream<String> onLines = check.lines().stream()
-                .filter(line -> line.effect() == Effect.REFUSED && !line.equals(lineOf(typed, check)))
-                .filter(line -> !line.meaning().contains(COMMENT))
-                .map(ConfigLine::key);
-        return Stream.concat(onLines, check.problems().stream()).toList();
-    }
-
-    @Test
-    void commentAfterAProvider_isTheOnlyError() {
-        base.put("enforce.auth.enabled", "true");
-        base.put("enforce.auth.schemes", "x509");
-        base.remove("secureClientPort");
-
-        ConfigCheck check =
-                check("authProvider.1", AuthProviders.ZOOKEEPER_PACKAGE + "X509AuthenticationProvider # mTLS");
-
-        assertThat(check.lines())
-                .filteredOn(line -> line.effect() == Effect.REFUSED)
-                .extracting(ConfigLine::meaning)
-                .containsExactly(TrailingComment.ADVICE);
     }
 
     private boolean losesProtection(Key<?> key, ConfigCheck check) {
@@ -128,7 +103,12 @@ class TypedSettingsTest {
                 for (String typed : isForeign ? List.of(mistake) : List.of(mistake, option)) {
                     ConfigCheck check = check(typed, valueOf(key));
                     ConfigLine line = lineOf(typed, check);
-                    boolean isNamed = line.meaning().contains(key.name());
+                    // Several keys can have the same last part, and the server suggests one of them.
+                    boolean isNamed = ConfigKeys.all().stream()
+                            .filter(other -> other.equals(key)
+                                    || other.name().endsWith("." + mistake)
+                                    || other.name().equals(mistake + "."))
+                            .anyMatch(other -> line.meaning().contains(other.name()));
                     boolean mustRefuse = Boolean.TRUE.equals(key.protectiveState())
                             && key.defaultValue().equals(false)
                             && !base.containsKey(name);
@@ -142,16 +122,16 @@ class TypedSettingsTest {
     }
 
     @Test
-    void misspellingOfAnIgnoredKey_namesThatKey() {
+    void misspellingOfAnIgnoredKey_isOnlyAWarning() {
         List<String> wrong = new ArrayList<>();
         List<String> names = new ArrayList<>(IgnoredZooKeeperKeys.names());
         names.removeIf(name -> ConfigKeys.find(name) != null);
         for (String name : names) {
             for (String typed : List.of(
                     name.toUpperCase(Locale.ROOT), name.substring(1), "ZOO_" + name.replace('.', '_'), "z" + name)) {
-                String meaning = lineOf(typed, check(typed, "1")).meaning();
-                if (!meaning.contains(name) && !isRealKey(typed)) {
-                    wrong.add(typed + ": " + meaning);
+                ConfigLine line = lineOf(typed, check(typed, "1"));
+                if (line.effect() != Effect.IGNORED && !isRealKey(typed)) {
+                    wrong.add(line.toString());
                 }
             }
         }
@@ -176,19 +156,13 @@ class TypedSettingsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "maxClientConnections, 1, maxClientCnxns",
-        "commitProcesor.numWorkerThreads, 1, commitProcessor.numWorkerThreads",
         "hbase.zookeeper.property.clientPort, 1, clientPort",
-        "export, snapCount=5, snapCount",
-        "-, snapCount=5, snapCount",
-        "groups.2, 1, group.2",
-        "server4, a:1:2, server.4",
+        "groups.2, 1, group.N",
+        "server4, a:1:2, server.N",
         "-DsnapCount, 5, -Dzookeeper.snapCount",
         "-Dzookeper.snapCount, 5, zookeeper.snapCount",
         "-Dmatriarch.snapCount, 5, zookeeper.snapCount",
-        "-Dzookeeper.ssl.keystore.password, 5, zookeeper.ssl.keyStore.password",
-        "snapCount, 5#why, comment",
-        "tickTime, 5 ! why, comment"
+        "-Dzookeeper.ssl.keystore.password, 5, zookeeper.ssl.keyStore.password"
     })
     void otherMistake_isNamed(String typed, String value, String expected) {
         assertThat(lineOf(typed, check(typed, value)).meaning()).contains(expected);
@@ -248,26 +222,16 @@ class TypedSettingsTest {
                         line -> assertThat(line.number() + ": " + line.meaning())
                                 .isEqualTo("2: " + TrailingComment.ADVICE),
                         line -> assertThat(line.number() + ": " + line.meaning())
-                                .contains("3: ", "did you mean server.3?"));
+                                .contains("3: ", "only server."));
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "'%s # rotated\n', line 1 of the file seems to have a comment",
-        "'# the store\n%s\n', line 1 of the file seems to have a comment",
-        "'%s\n# the store\n', line 2 of the file seems to have a comment",
-        "'%s\r\n\r\n', line 2",
-        "'%s\n \n', line 2",
-        "'%s \n', line 1",
-        "'%s\r', line 1",
-        "'%s\r\n', must present a certificate"
-    })
-    void extraTextInAPasswordFile_isNamedWithItsLine(String content, String expected) throws IOException {
-        Path file = Files.writeString(dir.resolve("password"), content.formatted(SECRET));
+    @Test
+    void undecodablePasswordFile_isNamedWithTheCause() throws IOException {
+        Path file = Files.writeString(dir.resolve("password"), SECRET, StandardCharsets.UTF_16LE);
         String key = "ssl.keyStore.passwordPath";
 
         assertThat(lineOf(key, check(key, file.toString())).meaning())
-                .contains(expected)
+                .contains("UTF-16")
                 .doesNotContain(SECRET);
     }
 
