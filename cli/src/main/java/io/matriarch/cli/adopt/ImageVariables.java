@@ -1,8 +1,11 @@
 package io.matriarch.cli.adopt;
 
+import io.matriarch.storage.TextFiles;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -35,9 +38,15 @@ final class ImageVariables {
     }
 
     /** Parses {@code file}; returns null if it sets no {@code ZOO_} variable. */
-    static @Nullable ImageVariables in(Path file) {
+    static @Nullable ImageVariables in(Path file) throws NoInstallationException {
+        List<String> lines;
+        try {
+            lines = Files.isRegularFile(file) ? TextFile.read(file) : List.of();
+        } catch (IOException e) {
+            throw new NoInstallationException("cannot read " + file + ": " + TextFiles.describeReadError(e));
+        }
         Map<String, String> variables = new LinkedHashMap<>();
-        for (String line : TextFile.settings(file)) {
+        for (String line : TextFile.settings(lines)) {
             String assignment = line.startsWith("export ") ? line.substring("export ".length()) : line;
             int end = assignment.indexOf('=');
             if (end > 0) {

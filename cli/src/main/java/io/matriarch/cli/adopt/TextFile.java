@@ -3,7 +3,6 @@ package io.matriarch.cli.adopt;
 import io.matriarch.storage.TextFiles;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,15 +15,17 @@ final class TextFile {
 
     private TextFile() {}
 
-    /** Returns the lines of {@code file}; empty if it cannot be read. */
-    static List<String> lines(Path file) {
-        if (!Files.isRegularFile(file)) {
-            return List.of();
-        }
+    /** Returns the lines of {@code file}. Its comments can be in any encoding, and a long file can be cut inside a character. */
+    static List<String> read(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
-            return TextFiles.decode(in.readNBytes(MAX_BYTES), StandardCharsets.UTF_8)
-                    .lines()
-                    .toList();
+            return TextFiles.decodeLeniently(in.readNBytes(MAX_BYTES)).lines().toList();
+        }
+    }
+
+    /** Like {@link #read}, for a search in directories that also hold programs and other users' files. Those have no lines. */
+    static List<String> lines(Path file) {
+        try {
+            return Files.isRegularFile(file) ? read(file) : List.of();
         } catch (IOException unreadable) {
             return List.of();
         }
@@ -32,7 +33,11 @@ final class TextFile {
 
     /** Returns the lines of {@code file} without comments and blank lines. */
     static List<String> settings(Path file) {
-        return lines(file).stream()
+        return settings(lines(file));
+    }
+
+    static List<String> settings(List<String> lines) {
+        return lines.stream()
                 .map(String::strip)
                 .filter(line -> !line.isEmpty() && !line.startsWith("#"))
                 .toList();

@@ -95,7 +95,7 @@ class AdoptCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"US-ASCII, unix", "UTF-8, unix", "UTF-16LE, windows", "ISO-8859-1, windows"})
+    @CsvSource({"US-ASCII, unix", "UTF-8, unix", "x-UTF-16LE-BOM, windows", "ISO-8859-1, windows"})
     void aTarball_isReadAndItsStepsNamed(String charset, String system) throws IOException {
         String end = system.equals("windows") ? "\r\n" : "\n";
         Charset saved = Charset.forName(charset);

@@ -19,11 +19,11 @@ class ImageVariablesTest {
     @TempDir
     private Path root;
 
-    private ImageVariables parse(String... lines) throws IOException {
+    private ImageVariables parse(String... lines) throws IOException, NoInstallationException {
         return requireNonNull(ImageVariables.in(Files.write(root.resolve("env"), List.of(lines))));
     }
 
-    private static List<String> find(String pattern, String file) throws IOException {
+    private static List<String> find(String pattern, String file) throws IOException, NoInstallationException {
         return Pattern.compile(pattern, Pattern.MULTILINE)
                 .matcher(Files.readString(CONTAINER.resolve(file)))
                 .results()
@@ -32,7 +32,7 @@ class ImageVariablesTest {
     }
 
     @Test
-    void variablesThatTheEntryPointReports_meanBitnami() throws IOException {
+    void variablesThatTheEntryPointReports_meanBitnami() throws IOException, NoInstallationException {
         List<String> names = new ArrayList<>(find("^(?:refuse .)?(ZOO_\\w+) ", "docker-entrypoint.sh"));
         assertThat(names).contains("ZOO_ENABLE_AUTH", "ZOO_TLS_QUORUM_ENABLE", "ZOO_HEAP_SIZE");
         names.addAll(List.of(
@@ -48,7 +48,7 @@ class ImageVariablesTest {
     }
 
     @Test
-    void officialVariables_doNotMeanBitnami() throws IOException {
+    void officialVariables_doNotMeanBitnami() throws IOException, NoInstallationException {
         for (String variable : find("(ZOO_\\w+=\\S+)", "Dockerfile")) {
             assertThat(parse(variable).isBitnami()).as(variable).isFalse();
         }
@@ -58,7 +58,7 @@ class ImageVariablesTest {
     }
 
     @Test
-    void emptyId_isOne() throws IOException {
+    void emptyId_isOne() throws IOException, NoInstallationException {
         Path data = Files.createDirectory(root.resolve("data"));
         assertThat(parse("ZOO_MY_ID=").files(root.resolve("zoo.cfg"))).containsEntry(data.resolve("myid"), "1\n");
     }

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.matriarch.admin.context.Context;
 import java.io.IOException;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -40,6 +41,18 @@ class ClientFilesTest {
                 }
             }
         }
+    }
+
+    @Test
+    void latin1_isAcceptedOnlyInAComment() throws IOException {
+        Path file = Files.writeString(
+                directory.resolve("client"),
+                "# J\u00fcrgen\nzookeeper.client.secure=true\n",
+                StandardCharsets.ISO_8859_1);
+        assertThat(Context.read(file).isSecure()).isTrue();
+
+        Files.writeString(file, "\nzookeeper.ssl.keyStore.password=J\u00fcrgen\n", StandardCharsets.ISO_8859_1);
+        assertThatThrownBy(() -> Context.read(file)).hasMessageContainingAll("line 2", "UTF-8");
     }
 
     /** Kafka spells these keys differently, so a file for both kinds of client has both. */
