@@ -22,7 +22,7 @@ public final class CertificateChains {
     }
 
     /** Returns {@code leaf} followed by its issuers, as far as {@code candidates} contains them. */
-    public static List<X509Certificate> chainOf(X509Certificate leaf, List<X509Certificate> candidates, Instant now) {
+    static List<X509Certificate> chainOf(X509Certificate leaf, List<X509Certificate> candidates, Instant now) {
         List<X509Certificate> chain = new ArrayList<>();
         Optional<X509Certificate> next = Optional.of(leaf);
         while (next.isPresent()) {

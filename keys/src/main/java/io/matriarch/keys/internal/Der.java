@@ -24,7 +24,7 @@ public final class Der {
         this.content = content;
     }
 
-    public int tag() {
+    int tag() {
         return tag;
     }
 

@@ -71,7 +71,7 @@ public record ProcessIdentity(long pid, String host, String service) {
     }
 
     /** The part of a name that {@link #inName} reads. */
-    public String tag() {
+    String tag() {
         return "-" + pid + "@" + (host.isEmpty() ? "unknown" : stored(host))
                 + (service.isEmpty() ? "" : "-@" + stored(service));
     }
