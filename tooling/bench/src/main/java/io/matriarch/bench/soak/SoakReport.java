@@ -1,7 +1,7 @@
 package io.matriarch.bench.soak;
 
 import io.matriarch.bench.soak.framework.ScenarioReport;
-import io.matriarch.bench.soak.framework.Verdict;
+import io.matriarch.bench.soak.framework.SoakVerdict;
 import io.matriarch.bench.summary.Statistics;
 import io.matriarch.bench.summary.Table;
 import java.util.ArrayList;
@@ -43,8 +43,8 @@ record SoakReport(
     record Growth<T>(T before, T after) {}
 
     @Override
-    public Verdict verdict() {
-        return failures().isEmpty() ? Verdict.PASSED : Verdict.FAILED;
+    public SoakVerdict verdict() {
+        return failures().isEmpty() ? SoakVerdict.PASSED : SoakVerdict.FAILED;
     }
 
     /** Returns one message per failed check. */

@@ -74,7 +74,7 @@ final class ChurnSession {
         // A resumed TLS session has the creation time of the original.
         boolean isFullHandshake = socket.getSession().getCreationTime() >= startMillis;
         try (RawSession session = RawSession.open(socket, isAbandoned ? ABANDONED_TIMEOUT_MILLIS : TIMEOUT_MILLIS)) {
-            Requests.callAll(session, requests);
+            SessionRequests.callAll(session, requests);
             Checks.require(!hasChange || session.eventCount() > 0, "the change of %s triggered no watch", path);
             if (isMoved) {
                 move(session, connect(tls, 1 + server % DeployedEnsemble.SERVERS.size()));
@@ -92,7 +92,7 @@ final class ChurnSession {
         if (isOneIn(WITH_IDENTITY)) {
             requests.add(new Request.Auth(0, "digest", Bytes.utf8(name + ":password")));
         }
-        requests.add(Requests.create(path, Requests.EPHEMERAL, acl("created")));
+        requests.add(SessionRequests.create(path, SessionRequests.EPHEMERAL, acl("created")));
         requests.add(new Request.GetData(path, true));
         requests.add(new Request.GetChildren(path, true, false));
         // This watch never fires, so only the end of the connection removes it.
@@ -104,8 +104,8 @@ final class ChurnSession {
         if (isOneIn(WITH_SUBTREE)) {
             String top = path + "-tree";
             requests.add(new Request.Multi(List.of(
-                    Requests.create(top, Requests.PERSISTENT, acl("tree")),
-                    Requests.create(top + "/child", Requests.PERSISTENT, Acl.OPEN),
+                    SessionRequests.create(top, SessionRequests.PERSISTENT, acl("tree")),
+                    SessionRequests.create(top + "/child", SessionRequests.PERSISTENT, Acl.OPEN),
                     new Request.Delete(top + "/child", 0),
                     new Request.Delete(top, 0))));
         }
@@ -115,7 +115,7 @@ final class ChurnSession {
     private void move(RawSession session, Socket socket) throws IOException {
         try (RawSession moved = session.resume(new RawConnection(socket))) {
             List<String> absent = List.of(path + "-absent");
-            Requests.callAll(
+            SessionRequests.callAll(
                     moved,
                     List.of(
                             new Request.Sync(path),

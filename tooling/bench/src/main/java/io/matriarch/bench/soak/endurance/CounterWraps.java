@@ -63,7 +63,7 @@ final class CounterWraps {
                         "epoch %d did not end within %d writes",
                         before.epoch(),
                         count);
-                Requests.callAll(session, writes);
+                SessionRequests.callAll(session, writes);
             }
             session.call(new Request.CloseSession());
         }
@@ -79,7 +79,7 @@ final class CounterWraps {
     private void wrapXid(RawSession session) throws IOException {
         session.setNextXid(Integer.MAX_VALUE - 1);
         Request write = new Request.SetData(ChurnSession.PARENT, Bytes.utf8(""), -1);
-        List<Integer> xids = Requests.callAll(session, Collections.nCopies(4, write)).stream()
+        List<Integer> xids = SessionRequests.callAll(session, Collections.nCopies(4, write)).stream()
                 .map(Reply::xid)
                 .toList();
         Checks.require(xids.equals(List.of(Integer.MAX_VALUE - 1, Integer.MAX_VALUE, 1, 2)), "the xids were %s", xids);
@@ -90,7 +90,7 @@ final class CounterWraps {
         String path = znode.path(cycle);
         for (int step = 0; step < STEPS; step++) {
             int version = znode.version + step;
-            Requests.callAll(
+            SessionRequests.callAll(
                     session,
                     List.of(
                             new Request.SetData(path, Bytes.utf8(""), version),
@@ -130,9 +130,11 @@ final class CounterWraps {
         }
         int error = session.attempt(sequential(parent)).err();
         Checks.require(error == ErrorCode.NODE_EXISTS, "a create under the exhausted %s returned %d", parent, error);
-        Requests.callAll(
+        SessionRequests.callAll(
                 session,
-                List.of(new Request.Delete(parent, -1), Requests.create(parent, Requests.PERSISTENT, Acl.OPEN)));
+                List.of(
+                        new Request.Delete(parent, -1),
+                        SessionRequests.create(parent, SessionRequests.PERSISTENT, Acl.OPEN)));
         String first = createSequential(session, parent);
         Checks.require(first.endsWith("-0000000000"), "expected the number 0 in %s", first);
         events.count(Events.Kind.SEQUENCE_EXHAUSTIONS);
@@ -143,7 +145,7 @@ final class CounterWraps {
     }
 
     private static Request sequential(String parent) {
-        return Requests.create(parent + "/child-", Requests.EPHEMERAL_SEQUENTIAL, Acl.OPEN);
+        return SessionRequests.create(parent + "/child-", SessionRequests.EPHEMERAL_SEQUENTIAL, Acl.OPEN);
     }
 
     private static Stat stat(RawSession session, String path) throws IOException {

@@ -57,7 +57,7 @@ final class CycleDriver implements AutoCloseable {
     /** Runs the sessions that fill the servers' bounded tables, whatever the scale. */
     void start() throws IOException {
         leaders.transferTo(USUAL_LEADER);
-        administer(Requests.create(ChurnSession.PARENT, Requests.PERSISTENT, Acl.OPEN));
+        administer(SessionRequests.create(ChurnSession.PARENT, SessionRequests.PERSISTENT, Acl.OPEN));
         fleet.startRound();
         fleet.awaitRound();
         churn.start();
@@ -72,7 +72,8 @@ final class CycleDriver implements AutoCloseable {
         // Applications come and go, and the servers have metrics for each top-level znode.
         String application = "/application-" + cycle;
         administer(
-                Requests.create(application, Requests.PERSISTENT, Acl.OPEN), new Request.GetData(application, false));
+                SessionRequests.create(application, SessionRequests.PERSISTENT, Acl.OPEN),
+                new Request.GetData(application, false));
         int duringCommands = settings.sessions(phase) / 5;
         runSteps(phase, settings.sessions(phase) - duringCommands);
         fleet.endCycle(cycle);
@@ -164,7 +165,7 @@ final class CycleDriver implements AutoCloseable {
     private void administer(Request... requests) throws IOException {
         administrator.awaitLeader();
         try (RawSession session = administrator.openSession(USUAL_LEADER)) {
-            Requests.callAll(session, List.of(requests));
+            SessionRequests.callAll(session, List.of(requests));
             session.call(new Request.CloseSession());
         }
     }

@@ -1,7 +1,7 @@
 package io.matriarch.bench.soak.endurance;
 
 import io.matriarch.bench.soak.framework.ScenarioReport;
-import io.matriarch.bench.soak.framework.Verdict;
+import io.matriarch.bench.soak.framework.SoakVerdict;
 import io.matriarch.bench.summary.Table;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -143,11 +143,11 @@ final class EnduranceReport implements ScenarioReport {
     }
 
     @Override
-    public Verdict verdict() {
+    public SoakVerdict verdict() {
         if (failure != null || !leaks().isEmpty()) {
-            return Verdict.FAILED;
+            return SoakVerdict.FAILED;
         }
-        return inconclusive == null ? Verdict.PASSED : Verdict.INCONCLUSIVE;
+        return inconclusive == null ? SoakVerdict.PASSED : SoakVerdict.INCONCLUSIVE;
     }
 
     void finish() throws IOException {

@@ -72,7 +72,7 @@ final class PlantedLeaks implements AutoCloseable {
         }
         try (RawSession session = administrator.openSession(1)) {
             for (int i = 0; i < ZNODES; i++) {
-                session.call(Requests.create("/planted-" + znodes++, Requests.PERSISTENT, Acl.OPEN));
+                session.call(SessionRequests.create("/planted-" + znodes++, SessionRequests.PERSISTENT, Acl.OPEN));
             }
             session.call(new Request.CloseSession());
         }

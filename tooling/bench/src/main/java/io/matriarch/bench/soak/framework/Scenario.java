@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** The base of the soak commands. Chooses the seed and the directory, prints the report, and exits with its {@link Verdict}. */
+/** The base of the soak commands. Chooses the seed and the directory, prints the report, and exits with its {@link SoakVerdict}. */
 public abstract class Scenario implements Callable<Integer> {
     /** A line for the description of each command. */
     public static final String EXIT_CODES =
@@ -53,7 +53,7 @@ public abstract class Scenario implements Callable<Integer> {
         out.println("seed " + seed + "; files in " + directory);
         ScenarioReport report = run(new SoakRun(seed, directory));
         out.println(report.text() + report.verdict());
-        if (report.verdict() == Verdict.PASSED) {
+        if (report.verdict() == SoakVerdict.PASSED) {
             ChildProcesses.delete(directory.toFile());
         }
         return report.verdict().exitCode();

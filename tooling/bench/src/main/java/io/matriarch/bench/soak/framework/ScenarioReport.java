@@ -2,7 +2,7 @@ package io.matriarch.bench.soak.framework;
 
 /** The results of a {@link Scenario}. */
 public interface ScenarioReport {
-    Verdict verdict();
+    SoakVerdict verdict();
 
     /** Returns the summary, in whole lines. It names each failed check. */
     String text();

@@ -2,7 +2,7 @@ package io.matriarch.bench.soak.recipes;
 
 import io.matriarch.bench.soak.framework.Fault;
 import io.matriarch.bench.soak.framework.ScenarioReport;
-import io.matriarch.bench.soak.framework.Verdict;
+import io.matriarch.bench.soak.framework.SoakVerdict;
 import io.matriarch.bench.summary.Table;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -32,13 +32,13 @@ record ProgressReport(ProgressSettings settings, List<CaseResult> results, Map<F
 
     /** A run is also inconclusive if no case has run. */
     @Override
-    public Verdict verdict() {
+    public SoakVerdict verdict() {
         if (!with(Outcome.Verdict.VIOLATION).isEmpty()) {
-            return Verdict.FAILED;
+            return SoakVerdict.FAILED;
         }
         return results.isEmpty() || !with(Outcome.Verdict.INCONCLUSIVE).isEmpty()
-                ? Verdict.INCONCLUSIVE
-                : Verdict.PASSED;
+                ? SoakVerdict.INCONCLUSIVE
+                : SoakVerdict.PASSED;
     }
 
     @Override

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.bench.soak.framework.SoakRun;
-import io.matriarch.bench.soak.framework.Verdict;
+import io.matriarch.bench.soak.framework.SoakVerdict;
 import io.matriarch.harness.ensemble.Installation;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -42,7 +42,7 @@ class PlantedLeaksMatrix {
                 .map(leak -> leak.measure() + " of " + leak.subject())
                 .containsExactlyInAnyOrderElementsOf(planted);
         assertThat(report.leaks()).map(Growth::measure).contains(Measure.values());
-        assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
+        assertThat(report.verdict()).isEqualTo(SoakVerdict.FAILED);
     }
 
     private static Path tarball() throws IOException {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.matriarch.bench.soak.framework.SoakRun;
-import io.matriarch.bench.soak.framework.Verdict;
+import io.matriarch.bench.soak.framework.SoakVerdict;
 import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.ensemble.Installation;
 import io.matriarch.junit.ReleaseTier;
@@ -34,6 +34,7 @@ class ProgressSampleTest {
 
         assertThat(report.with(Outcome.Verdict.VIOLATION)).as(report.text()).isEmpty();
         assumeTrue(
-                report.verdict() == Verdict.PASSED, report::text); // inconclusive: skipped, neither passed nor failed
+                report.verdict() == SoakVerdict.PASSED,
+                report::text); // inconclusive: skipped, neither passed nor failed
     }
 }

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Builds and sends the requests of a run. */
-final class Requests {
+final class SessionRequests {
     static final int PERSISTENT = 0;
     static final int EPHEMERAL = 1;
     static final int EPHEMERAL_SEQUENTIAL = 3;
@@ -21,7 +21,7 @@ final class Requests {
     private static final Set<Integer> INTERRUPTIONS =
             Set.of(ErrorCode.CONNECTION_LOSS, ErrorCode.SESSION_EXPIRED, ErrorCode.SESSION_MOVED);
 
-    private Requests() {}
+    private SessionRequests() {}
 
     static Request create(String path, int flags, List<Acl> acl) {
         return new Request.Create(OpCode.CREATE, path, Bytes.utf8(path), acl, flags, Request.Create.NO_TTL);

@@ -3,7 +3,7 @@ package io.matriarch.bench.soak.framework;
 import java.util.Locale;
 
 /** The result of a soak run. Invalid options exit with 2. */
-public enum Verdict {
+public enum SoakVerdict {
     PASSED(0),
     FAILED(1),
     /** No check has failed, but one could not be made, as on an overloaded machine. */
@@ -11,7 +11,7 @@ public enum Verdict {
 
     private final int exitCode;
 
-    Verdict(int exitCode) {
+    SoakVerdict(int exitCode) {
         this.exitCode = exitCode;
     }
 
