@@ -22,7 +22,6 @@ class BoundedReadsTest {
             "CpuWait",
             "DirectoryLocks",
             "JvmFigures",
-            "LibcTranslations",
             "LocalProcess",
             "LockFile",
             "OpenFiles",

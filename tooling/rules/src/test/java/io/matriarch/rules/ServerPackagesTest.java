@@ -16,7 +16,7 @@ class ServerPackagesTest {
         noClasses()
                 .should()
                 .resideInAPackage(SERVER + ".*.internal..")
-                .because("@Internal lets a class stay with its subject")
+                .because("these packages are internal as a whole")
                 .check(MainClasses.ALL);
     }
 
