@@ -158,7 +158,7 @@ isolated_products() {
     isolated_matrix "$1" -Dproducts.directory="$CHECK_TOOLS/products" -Dproducts.tarball="$work/matriarch.tar.gz"
 }
 
-# upgrades CLASS SEED COMMIT...
+# upgrades CLASS SEED COMMIT...: the commits are in order, and only the last one is upgraded while it runs.
 upgrades() {
     local release
     need_history
