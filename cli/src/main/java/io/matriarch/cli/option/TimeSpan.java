@@ -15,7 +15,6 @@ import picocli.CommandLine.TypeConversionException;
  * <p>This converter requires a unit. The nested ones are for options whose users already rely on the meaning of a bare number.
  */
 public final class TimeSpan implements ITypeConverter<Long> {
-
     @Override
     public Long convert(String text) {
         return wholeMillis(text, null, MAX_MILLIS);

@@ -85,13 +85,11 @@ final class AppAddCommand extends DirectoryCommand.Only {
     @Override
     void execute(ManagedEnsemble ensemble, StepRunner runner)
             throws OperationException, IOException, InterruptedException {
-
         EnsembleDirectory directory = ensemble.directory();
         AppAddition addition = new AppAddition(name, role, path, installDir, maxZnodes, maxBytes, wantsNewKey);
         AppAddition.Result result = addition.run(ensemble, runner);
         App app = result.app();
         if (app.path() != null && addition.hasLimits()) {
-
             reportShare(
                     directory.inventory().requireApp(name).share(),
                     result.usage(),

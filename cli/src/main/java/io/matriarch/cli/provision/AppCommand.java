@@ -13,7 +13,6 @@ import picocli.CommandLine.Command;
         commandListHeading = "%nCommands:%n",
         subcommands = {AppAddCommand.class, AppGrantCommand.class, AppRevokeCommand.class, AppListCommand.class})
 public final class AppCommand extends ProvisionCommand.Group {
-
     static String electExample(Path context, String subtree) {
         return ShellWords.line(List.of(
                 "matriarch",

@@ -52,7 +52,6 @@ final class AppGrantCommand extends DirectoryCommand.Only {
     @Override
     void execute(ManagedEnsemble ensemble, StepRunner runner)
             throws OperationException, IOException, InterruptedException {
-
         App app = ensemble.inventory().requireApp(name);
         if (letters != null && removes) {
             throw new IllegalArgumentException("--remove withdraws all permissions; omit --permissions");

@@ -55,7 +55,6 @@ final class AppListCommand extends DirectoryCommand.Only {
     @Override
     void execute(ManagedEnsemble ensemble, StepRunner runner)
             throws OperationException, IOException, InterruptedException {
-
         AppListing listing = AppListing.of(ensemble);
         Enforcement enforcement = Enforcement.of(ensemble, runner);
         if (isJson) {

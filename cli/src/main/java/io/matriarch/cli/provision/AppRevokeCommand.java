@@ -42,7 +42,6 @@ final class AppRevokeCommand extends DirectoryCommand.Only {
     @Override
     void execute(ManagedEnsemble ensemble, StepRunner runner)
             throws OperationException, IOException, InterruptedException {
-
         EnsembleDirectory directory = ensemble.directory();
         boolean isTls = directory.inventory().blueprint().tls();
         Enforcement after = new AppRevocation(name, keepsCurrent).run(ensemble, runner);

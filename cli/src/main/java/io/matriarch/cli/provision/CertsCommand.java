@@ -32,7 +32,6 @@ import tools.jackson.databind.node.ObjectNode;
         commandListHeading = "%nCommands:%n",
         subcommands = {CertsCommand.Status.class, CertsCommand.Renew.class, CertsCommand.Rotate.class})
 public final class CertsCommand extends ProvisionCommand.Group {
-
     static String handOut(EnsembleDirectory directory) {
         return "Copy these directories to where they are used, and restart their clients:\n"
                 + Stream.concat(
@@ -72,7 +71,6 @@ public final class CertsCommand extends ProvisionCommand.Group {
         @Override
         void execute(ManagedEnsemble ensemble, StepRunner runner)
                 throws OperationException, IOException, InterruptedException {
-
             Path root = ensemble.directory().root();
             CertificateOperations.Status status = CertificateOperations.status(ensemble);
             List<IssuedCertificate> all = status.certificates();
@@ -136,7 +134,6 @@ public final class CertsCommand extends ProvisionCommand.Group {
         @Override
         void execute(ManagedEnsemble ensemble, StepRunner runner)
                 throws OperationException, IOException, InterruptedException {
-
             IssuedCertificate renewed = CertificateOperations.renew(ensemble, transport.change());
             print("All servers use new certificates, which expire on " + day(renewed) + ".");
             print(handOut(ensemble.directory()));
@@ -170,7 +167,6 @@ public final class CertsCommand extends ProvisionCommand.Group {
         @Override
         void execute(ManagedEnsemble ensemble, StepRunner runner)
                 throws OperationException, IOException, InterruptedException {
-
             Path root = ensemble.directory().root();
             CertificateOperations.rotate(ensemble, runner, transport.change(), finishes, isForced);
             if (finishes) {

@@ -30,7 +30,6 @@ import picocli.CommandLine.Parameters;
         commandListHeading = "%nCommands:%n",
         subcommands = {MemberCommand.Add.class, MemberCommand.Remove.class, MemberCommand.Replace.class})
 public final class MemberCommand extends ProvisionCommand.Group {
-
     private static final String NEW = "The new host or, without the directory of init, its server line.";
     private static final String OLD = "The member's server ID or, with the directory of init, its host.";
 

@@ -12,7 +12,6 @@ import picocli.CommandLine.Spec;
 
 /** The output and the exit codes of the commands in this package. Progress goes to standard error, and results to standard output. */
 abstract class ProvisionCommand implements Callable<Integer> {
-
     static final String EXIT_CODES =
             "Exit codes: 0 on success, 1 if a step failed or was refused, 2 for invalid arguments.%n";
 

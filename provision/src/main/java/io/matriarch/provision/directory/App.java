@@ -22,7 +22,6 @@ public record App(
         boolean revoked,
         List<String> rules,
         Share share) {
-
     /** The roles. */
     public enum Kind {
         APP,

@@ -48,7 +48,6 @@ public record AppRevocation(String name, boolean keepsCurrent) {
         AppCredentials credentials = new AppCredentials(directory, app);
         ensemble.administer(
                 update -> revocations(update.draft(), credentials, isTls).forEach(update.draft()::add));
-
         Enforcement after = awaitServers(ensemble, runner);
         if (!after.down().isEmpty()) {
             runner.report("Warning: not serving: " + String.join(", ", after.down())

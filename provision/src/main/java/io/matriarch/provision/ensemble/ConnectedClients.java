@@ -16,7 +16,6 @@ import tools.jackson.databind.JsonNode;
  * @param failures the reason for each member whose connections are missing
  */
 public record ConnectedClients(List<JsonNode> connections, List<String> failures) {
-
     static ConnectedClients of(ManagedEnsemble ensemble) {
         ConnectedClients found = new ConnectedClients(new ArrayList<>(), new ArrayList<>());
         Blueprint blueprint = ensemble.inventory().blueprint();

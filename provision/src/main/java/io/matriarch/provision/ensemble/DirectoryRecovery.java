@@ -84,13 +84,11 @@ public final class DirectoryRecovery {
         EnsembleDirectory directory = ensemble.directory();
         Blueprint blueprint = ensemble.inventory().blueprint();
         new CompanyCertificates(directory).requireForDeploy();
-
         for (Server server : ensemble.inventory().members()) {
             if (!survey.oldestFirst().contains(server.host())) {
                 continue;
             }
             HostState state = survey.stateOf(server.host());
-
             new Certificates(directory).requireOwnKeys(server.host(), state.files());
             if (!directory.revisions().includes(state.revisions())) {
                 throw new OperationException("another directory has changed " + server.host()
@@ -117,7 +115,6 @@ public final class DirectoryRecovery {
         Inventory before = ensemble.inventory();
         ensemble.administer(update -> {
             PolicyDraft draft = update.draft();
-
             Inventory all = before;
             for (IsolationRule rule : draft.policy().rules()) {
                 App found = appOf(draft.nameOf(rule.identity()), rule);
@@ -134,7 +131,6 @@ public final class DirectoryRecovery {
                 if (isRevoked) {
                     new AppCredentials(ensemble.directory(), app).discard();
                 }
-
                 update.record(app.with(app.revoked() || isRevoked, live, app.share()));
             }
         });

@@ -26,7 +26,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads an ensemble's description from its hosts, without a directory. */
 final class HostSurvey {
-
     private final Inventory.Transport transport;
     private final @Nullable String prefix;
     private final StepRunner runner;

@@ -37,7 +37,6 @@ public final class MembershipChange {
             @Nullable String joining, @Nullable String leaving, boolean staysObserver, TransportChange transport)
             throws OperationException, IOException, InterruptedException {
         EnsembleDirectory directory = ensemble.directory();
-
         String host = joining == null ? null : HostNames.parse(joining);
         if (host != null) {
             new CompanyCertificates(directory).requireForHost(host);
@@ -48,7 +47,6 @@ public final class MembershipChange {
                 runner, ensemble.network(), directory.inventory().addresses());
         Configuration current = change.current();
         directory.save(directory.inventory().with(current));
-
         Server old = leaving == null
                 ? null
                 : directory.inventory().find(leaving).orElseThrow(() -> unknown(leaving, current));

@@ -91,7 +91,6 @@ final class PolicyUpdate {
             subtrees.protectRoot(inventory.blueprint().tls());
         }
         draft.restore(inventory.apps(), inventory.policyRevision());
-
         change.apply(this);
         long revision = draft.revision(System.currentTimeMillis());
         String text = draft.text(revision);

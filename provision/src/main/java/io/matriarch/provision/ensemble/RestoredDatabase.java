@@ -29,7 +29,6 @@ record RestoredDatabase(Path files, Deployment.Restorer restorer) {
         PrivateFiles.deleteTree(files);
         PrivateFiles.write(files.resolve("restored/.keep"), "");
         runner.report("Reading " + backup + ".");
-
         if (!restorer.restore(backup, files.resolve("restored"))) {
             PrivateFiles.deleteTree(files);
             throw new OperationException("the backup cannot be restored. No host was changed.");

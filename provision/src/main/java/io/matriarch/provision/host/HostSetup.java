@@ -22,7 +22,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Sends the files of an ensemble directory to its hosts, or asks the user to copy them. */
 public final class HostSetup {
-
     private final EnsembleDirectory directory;
     private final HostAccess access;
     private final StepRunner runner;
@@ -95,7 +94,6 @@ public final class HostSetup {
 
     /** Returns whether the {@code setup} in {@code files} has succeeded on the host, or was left to the user. Reports its output. */
     public boolean run(String host, Path files, Action action, Extras extras) throws IOException, InterruptedException {
-
         if (isManual()) {
             if (action != Action.INSTALL) {
                 runner.report(host + ": copy " + files + " to this host, and run ./setup " + action.word() + " in it");
