@@ -42,15 +42,13 @@ public final class EnsembleDirectory implements Closeable {
     /** Null if the directory is only read. */
     private final @Nullable FileChannel lock;
 
-    /** The text of ensemble.json when it was opened, with the user's comments. */
-    private final String openedText;
+    /** The text of ensemble.json as it was last read or written, with the user's comments. Empty in a new directory. */
+    private String storedText;
 
-    private final Blueprint openedBlueprint;
     private Inventory inventory;
 
-    private EnsembleDirectory(Path root, @Nullable FileChannel lock, Inventory inventory, String openedText) {
-        this.openedText = openedText;
-        this.openedBlueprint = inventory.blueprint();
+    private EnsembleDirectory(Path root, @Nullable FileChannel lock, Inventory inventory, String storedText) {
+        this.storedText = storedText;
         this.root = root;
         this.lock = lock;
         this.inventory = inventory;
@@ -156,15 +154,22 @@ public final class EnsembleDirectory implements Closeable {
         return open(target);
     }
 
-    /** Stores the inventory, and derives the other files. */
+    /** Stores the inventory, and derives the other files. Throws instead of overwriting an edit of ensemble.json. */
     public void save(Inventory changed) throws IOException {
-        inventory = changed;
-        if (lock != null) {
-            PrivateFiles.write(
-                    root.resolve(InventoryFile.NAME),
-                    InventoryFile.rewrite(openedText, changed.blueprint().equals(openedBlueprint), changed));
-            derive();
+        if (lock == null) {
+            inventory = changed;
+            return;
         }
+        Path file = root.resolve(InventoryFile.NAME);
+        if (Files.exists(file) && !PrivateFiles.read(file).equals(storedText)) {
+            throw new IOException(
+                    file + " was edited while this command was running. Run the command again to continue.");
+        }
+        String text = InventoryFile.rewrite(storedText, changed.blueprint().equals(inventory.blueprint()), changed);
+        PrivateFiles.write(file, text);
+        storedText = text;
+        inventory = changed;
+        derive();
     }
 
     private void derive() throws IOException {

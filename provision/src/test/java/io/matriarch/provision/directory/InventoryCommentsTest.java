@@ -1,6 +1,7 @@
 package io.matriarch.provision.directory;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,9 +59,21 @@ class InventoryCommentsTest {
                     .with(directory.inventory().blueprint().with(List.of(), Map.of(), "4g", List.of())));
         }
 
-        assertThat(Files.readString(file)).startsWith("// für \"peaks\" }\n/* rack\n 7 */\n// the end\n{");
+        assertThat(Files.readString(file)).startsWith("/* rack\n 7 */\n// the end\n// für \"peaks\" }\n{");
         assertThat(EnsembleDirectory.openToRead(root).inventory().blueprint().heap())
                 .isEqualTo("4g");
+    }
+
+    @Test
+    void anEditDuringACommand_isNotOverwritten() throws IOException {
+        try (EnsembleDirectory directory = EnsembleDirectory.open(root)) {
+            String edited = Files.readString(file).replace("2g", "3g");
+            Files.writeString(file, edited);
+
+            assertThatThrownBy(() -> directory.save(directory.inventory()))
+                    .hasMessageContainingAll("ensemble.json", "edited");
+            assertThat(file).hasContent(edited);
+        }
     }
 
     @Test
