@@ -33,15 +33,6 @@
     <dependency><groupId>org.jline</groupId><artifactId>jline-reader</artifactId></dependency>
     <dependency><groupId>org.jline</groupId><artifactId>jline-terminal-ffm</artifactId></dependency>
     <dependency><groupId>io.github.java-diff-utils</groupId><artifactId>java-diff-utils</artifactId></dependency>
-    <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId></dependency>
-    <dependency>
-      <groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId><version>${micrometer.version}</version>
-      <!-- Only percentiles and pause detection need these. -->
-      <exclusions>
-        <exclusion><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></exclusion>
-        <exclusion><groupId>org.latencyutils</groupId><artifactId>LatencyUtils</artifactId></exclusion>
-      </exclusions>
-    </dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
     <!-- Used only during the build, to process the merged jar. -->
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-bundle</artifactId><scope>provided</scope></dependency>
@@ -62,7 +53,7 @@
           <forkCount>${test.parallelism}</forkCount>
           <!-- This order starts the long tests of elect early. -->
           <runOrder>alphabetical</runOrder>
-          <!-- Netty would load Bouncy Castle in every server, which the product's jar prevents. The tests of init are in dist. -->
+          <!-- Netty would load Bouncy Castle in every server, which the product's jar prevents. -->
           <classpathDependencyExcludes><exclude>org.bouncycastle:*</exclude></classpathDependencyExcludes>
         </configuration>
       </plugin>
@@ -79,8 +70,11 @@
             -->
             <id>default</id>
             <configuration>
-              <outputFile>${project.build.directory}/shaded/cli.jar</outputFile>
-              <artifactSet><includes><include>io.matriarch:matriarch-provision</include><include>org.bouncycastle</include></includes></artifactSet>
+              <outputFile>${project.build.directory}/shaded/provision.jar</outputFile>
+              <artifactSet>
+                <includes><include>io.matriarch:matriarch-provision</include><include>org.bouncycastle</include></includes>
+                <excludes><exclude>io.matriarch:matriarch-cli</exclude></excludes>
+              </artifactSet>
               <minimizeJar>true</minimizeJar>
               <relocations>
                 <relocation><pattern>org.bouncycastle</pattern><shadedPattern>io.matriarch.shaded.org.bouncycastle</shadedPattern></relocation>
@@ -98,7 +92,7 @@
             <goals><goal>shade</goal></goals>
             <configuration>
               <outputFile>${project.build.directory}/shaded/merged.jar</outputFile>
-              <extraJars><extraJar>${project.build.directory}/shaded/cli.jar</extraJar></extraJars>
+              <extraJars><extraJar>${project.build.directory}/shaded/provision.jar</extraJar></extraJars>
               <artifactSet>
                 <excludes>
                   <exclude>io.matriarch:matriarch-provision</exclude>
@@ -107,8 +101,6 @@
                 </excludes>
               </artifactSet>
               <filters>
-                <!-- cli.jar has these classes. The plugin would ignore extra jars if the artifact set excluded this module. -->
-                <filter><artifact>io.matriarch:matriarch-cli</artifact><excludes><exclude>**</exclude></excludes></filter>
                 <filter>
                   <artifact>*:*</artifact>
                   <excludes>

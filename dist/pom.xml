@@ -25,7 +25,6 @@
     <dependency><groupId>commons-cli</groupId><artifactId>commons-cli</artifactId><version>1.5.0</version></dependency>
     <!-- Needed by ZooKeeper's snapshot and log tools, which are in the ZooKeeper jar. -->
     <dependency><groupId>io.dropwizard.metrics</groupId><artifactId>metrics-core</artifactId><version>${dropwizard.version}</version><scope>runtime</scope></dependency>
-    <dependency><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>${snappy.version}</version><scope>runtime</scope></dependency>
     <!-- ZooKeeper's SnapshotFormatter needs Jackson 2 for -json. -->
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId><scope>runtime</scope></dependency>
     <!-- Used only during the build, to process the merged jar. -->
@@ -74,11 +73,10 @@
         <artifactId>maven-shade-plugin</artifactId>
         <configuration combine.self="override">
           <outputFile>${project.build.directory}/merged.jar</outputFile>
-          <!-- Has the modules cli and provision, with the used part of Bouncy Castle. -->
-          <extraJars><extraJar>${project.basedir}/../cli/target/shaded/cli.jar</extraJar></extraJars>
+          <!-- Has the module provision, with the used part of Bouncy Castle. -->
+          <extraJars><extraJar>${project.basedir}/../cli/target/shaded/provision.jar</extraJar></extraJars>
           <artifactSet>
             <excludes>
-              <exclude>io.matriarch:matriarch-cli</exclude>
               <exclude>io.matriarch:matriarch-provision</exclude>
               <exclude>org.bouncycastle</exclude>
               <exclude>io.netty:netty-tcnative-boringssl-static</exclude>
