@@ -30,10 +30,13 @@ final class KeySpelling {
     private static final Pattern PREFIXES = Pattern.compile("^(d?(zo+ke*p+e?r|zoocfg|zoo|zk))+");
 
     /** The letters of a JVM option that is meant for the server, although it lacks ZooKeeper's prefix. */
-    private static final Pattern OWN_OPTION =
-            Pattern.compile("^(matriarch|jute|znode|readonlymode|javasecurityauth)|loginconf|maxbuffer$|onlymode");
+    private static final Pattern OWN_OPTION = Pattern.compile(
+            "^(matriarch|jute|znode|readonlymode|javasecurityauth)|^(j|.{0,2}ava).*loginconf|maxbuffer$|onlymode");
 
     private static final Pattern NOT_LETTERS = Pattern.compile("[^a-zA-Z0-9]+");
+
+    /** The places at which the suffix of a family can start. */
+    private static final Pattern BOUNDARY = Pattern.compile("(?<=\\p{Alnum})\\P{Alnum}|(?<=[a-z])[A-Z]");
 
     /** Keys of Kafka's ZooKeeper client that resemble ZooKeeper's own. Kafka's files and processes can contain both kinds. */
     private static final Set<String> KAFKA_KEYS =
@@ -199,7 +202,9 @@ final class KeySpelling {
         int costOfFamily(RealKey family) {
             List<String> stems = new ArrayList<>(readings(key.replaceFirst("\\d+[^a-zA-Z]*$", "")));
             if (!ConfigKeys.isMembership(family.name)) {
-                stems.addAll(readings(key.replaceFirst("([._-]\\p{Alnum}+|[A-Z][a-z]+)\\W*$", "")));
+                BOUNDARY.matcher(key)
+                        .results()
+                        .forEach(found -> stems.addAll(readings(key.substring(0, found.start()))));
             }
             int least = stems.stream().mapToInt(family::editCost).min().orElse(UNRELATED);
             String suffix = ConfigKeys.isMembership(family.name) ? "\\d+" : ".+";

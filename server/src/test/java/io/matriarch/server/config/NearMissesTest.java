@@ -121,6 +121,9 @@ class NearMissesTest {
         assertRefused(
                 "zookeeper.authProvider.sasl=org.apache.zookeeper.server.auth.SASLAuthenticationProvider",
                 "authProvider.");
+        assertRefused("JVM zookeeper.authProviderSasl=a.B", "authProvider.");
+        assertRefused("authProvder.sasl.1=a.B", "authProvider.");
+        assertRefused("JVM javax.security.auth.login.config=/etc/jaas.conf", "-Djava.security.auth.login.config");
         assertRefused("java.security.auth.login.config=/etc/jaas.conf", "-Djava.security.auth.login.config");
         assertRefused("JVM java.security.auth.login.conf=/etc/jaas.conf", "-Djava.security.auth.login.config");
         assertRefused(ENSEMBLE + "enableSasl=true", "quorum.auth.enableSasl");
@@ -158,6 +161,7 @@ class NearMissesTest {
                 "4lw.commands.whitelist=srvr # audit.enable=true",
                 "JVM sun.java.command=Main audit.enable=true",
                 "JVM spring.audit.enabled=true",
+                "JVM app.java.security.auth.login.config=/etc/jaas.conf",
                 "JVM audit.enabled=true",
                 "JVM zookeeper.clientPortAddress=127.0.0.1",
                 "authProvider.1=org.apache.zookeeper.server.auth.IPAuthenticationProvider\n"
