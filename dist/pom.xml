@@ -22,7 +22,7 @@
   <dependencies>
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-cli</artifactId></dependency>
     <!-- The version that ZooKeeper ships, so that its shell and tools parse arguments and print their usage in the same way. -->
-    <dependency><groupId>commons-cli</groupId><artifactId>commons-cli</artifactId><version>1.5.0</version></dependency>
+    <dependency><groupId>commons-cli</groupId><artifactId>commons-cli</artifactId><version>${commons-cli.version}</version></dependency>
     <!-- Needed by ZooKeeper's snapshot and log tools, which are in the ZooKeeper jar. -->
     <dependency><groupId>io.dropwizard.metrics</groupId><artifactId>metrics-core</artifactId><version>${dropwizard.version}</version><scope>runtime</scope></dependency>
     <!-- ZooKeeper's SnapshotFormatter needs Jackson 2 for -json. -->

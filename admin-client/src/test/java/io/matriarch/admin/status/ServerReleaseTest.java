@@ -2,8 +2,8 @@ package io.matriarch.admin.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.server.client.ServerVersion;
 import io.matriarch.server.internal.BuildInfo;
+import io.matriarch.server.metrics.ProcessInfo;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ServerReleaseTest {
     @Test
     void thisServersVersion_yieldsItsBuild() {
-        assertThat(ServerRelease.of(ServerVersion.text()).build()).isEqualTo(BuildInfo.CURRENT);
+        assertThat(ServerRelease.of(ProcessInfo.version()).build()).isEqualTo(BuildInfo.CURRENT);
     }
 
     @Test

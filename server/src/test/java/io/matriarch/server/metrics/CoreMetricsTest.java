@@ -8,7 +8,6 @@ import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.request.ClientStats;
 import io.matriarch.core.request.KeeperStatus;
 import io.matriarch.core.request.ThrottleFigures;
-import io.matriarch.server.client.ServerVersion;
 import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
@@ -24,7 +23,7 @@ class CoreMetricsTest {
         String text = mntr(PeerState.LEADING, false);
 
         assertThat(text)
-                .startsWith("zk_version\t" + ServerVersion.text()
+                .startsWith("zk_version\t" + ProcessInfo.version()
                         + "\nzk_server_state\tleader\nzk_peer_state\tleading - broadcast\nzk_avg_latency\t2.6857\n");
         assertThat(text.lines())
                 .contains(

@@ -6,11 +6,11 @@ import io.matriarch.core.port.LinkId;
 import io.matriarch.core.request.ClientStats;
 import io.matriarch.core.request.ThrottleFigures;
 import io.matriarch.core.session.SessionRules;
-import io.matriarch.server.client.ServerVersion;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.internal.inspection.CallerAccess;
 import io.matriarch.server.internal.inspection.ConnectionStatus;
+import io.matriarch.server.metrics.ProcessInfo;
 import io.matriarch.server.metrics.StatusSnapshot;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.ServerId;
@@ -56,7 +56,7 @@ class FourLetterWordsTest {
 
     @Test
     void srvrOfALeader() {
-        assertThat(answer("srvr", leading())).isEqualTo("Zookeeper version: " + ServerVersion.text() + """
+        assertThat(answer("srvr", leading())).isEqualTo("Zookeeper version: " + ProcessInfo.version() + """
 
                         Latency min/avg/max: 0/2.6857/86
                         Received: 390
@@ -111,7 +111,7 @@ class FourLetterWordsTest {
 
     @Test
     void versionKeepsTheShapeThatToolsMatch() {
-        assertThat(ServerVersion.text())
+        assertThat(ProcessInfo.version())
                 .matches("3\\.\\d+\\.\\d+-matriarch-\\S+, built on \\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d UTC");
     }
 
@@ -132,7 +132,7 @@ class FourLetterWordsTest {
 
         assertThat(answer("isro", readOnly)).isEqualTo("ro");
         assertThat(answer("srvr", readOnly))
-                .startsWith("Zookeeper version: " + ServerVersion.text()
+                .startsWith("Zookeeper version: " + ProcessInfo.version()
                         + "\nREAD-ONLY mode; serving only read-only clients\nLatency min/avg/max: 0/0.0/0\n")
                 .contains("\nZxid: 0xe3\nMode: read-only\nNode count: 56\n");
         assertThat(answer("stat", readOnly)).contains("\nREAD-ONLY mode; serving only read-only clients\nClients:\n");

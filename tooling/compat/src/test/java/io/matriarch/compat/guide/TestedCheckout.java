@@ -36,7 +36,7 @@ record TestedCheckout(Path root) {
     /** Returns the checkout's libraries, and those third-party jars of this JVM whose file names match. */
     String classPath(Predicate<String> jars) {
         Stream<Path> libraries =
-                Stream.of("candidate", "spring-boot").map(module -> root.resolve(module + "/target/classes"));
+                Stream.of("keys", "candidate", "spring-boot").map(module -> root.resolve(module + "/target/classes"));
         Stream<Path> others = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
                 .map(Path::of)
                 .filter(entry -> {
