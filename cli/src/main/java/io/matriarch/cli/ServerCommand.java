@@ -1,13 +1,13 @@
 package io.matriarch.cli;
 
-import io.matriarch.cli.adopt.HeapLocator;
 import io.matriarch.cli.check.CheckJson;
 import io.matriarch.cli.check.CheckOptions;
 import io.matriarch.cli.check.CheckText;
-import io.matriarch.cli.check.ConfigSource;
-import io.matriarch.cli.check.ServerCheck;
-import io.matriarch.cli.check.ServerHeap;
 import io.matriarch.cli.contact.ConnectionOptions;
+import io.matriarch.provision.adopt.HeapLocator;
+import io.matriarch.provision.check.ConfigSource;
+import io.matriarch.provision.check.ServerCheck;
+import io.matriarch.provision.check.ServerHeap;
 import io.matriarch.server.ServerProcess;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -83,7 +83,7 @@ final class ServerCommand implements Callable<Integer> {
                         heap != null ? heap : HeapLocator.forCheck(conf),
                         options.load(connection),
                         options.progress())
-                .withCommands(conf, true, connection)
+                .withCommands(conf, true, CheckOptions.settings(connection))
                 .withEnvironment(System.getenv());
         if (isJson) {
             out.println(CheckJson.of(check));

@@ -1,8 +1,11 @@
 package io.matriarch.cli.adopt;
 
 import io.matriarch.cli.check.CheckOptions;
-import io.matriarch.cli.check.Release;
 import io.matriarch.cli.contact.ConnectionOptions;
+import io.matriarch.provision.adopt.Adoption;
+import io.matriarch.provision.adopt.NoInstallationException;
+import io.matriarch.provision.adopt.TextFile;
+import io.matriarch.provision.check.Release;
 import java.io.PrintWriter;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -163,7 +166,7 @@ public final class AdoptCommand implements Callable<Integer> {
                     namedRelease(),
                     options.heap(),
                     options.load(connection),
-                    connection,
+                    CheckOptions.settings(connection),
                     options.progress());
         } catch (NoInstallationException e) {
             spec.commandLine().getErr().println("matriarch adopt: " + e.getMessage());
@@ -173,7 +176,7 @@ public final class AdoptCommand implements Callable<Integer> {
             out.println(AdoptionJson.of(adoption));
             out.flush();
         } else {
-            new AdoptionText(out, options.isFull()).print(adoption);
+            new AdoptionText(out, options.isFull(), connection.arguments()).print(adoption);
         }
         return adoption.obstacles().isEmpty() ? ExitCode.OK : ExitCode.SOFTWARE;
     }

@@ -1,7 +1,15 @@
 package io.matriarch.cli.adopt;
 
 import io.matriarch.cli.check.CheckJson;
+import io.matriarch.provision.adopt.Adoption;
+import io.matriarch.provision.adopt.AdoptionStage;
+import io.matriarch.provision.adopt.AdoptionStep;
+import io.matriarch.provision.adopt.MigrationStages;
+import io.matriarch.provision.adopt.MigrationSteps;
+import io.matriarch.provision.adopt.RunningServer;
+import io.matriarch.provision.adopt.StoredFiles;
 import io.matriarch.server.config.ServerConfig;
+import io.matriarch.server.json.Json;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +21,7 @@ final class AdoptionJson {
     private AdoptionJson() {}
 
     static String of(Adoption adoption) {
-        ObjectNode root = CheckJson.object();
+        ObjectNode root = Json.MAPPER.createObjectNode();
         List<String> obstacles = adoption.obstacles();
         root.put("canMove", obstacles.isEmpty());
         root.put("moved", adoption.isMoved());
@@ -47,7 +55,7 @@ final class AdoptionJson {
             }
         }
         CheckJson.write(root.putObject("check"), adoption.check());
-        return CheckJson.text(root);
+        return Json.MAPPER.writeValueAsString(root);
     }
 
     private static @Nullable String text(@Nullable Path path) {

@@ -1,8 +1,14 @@
 package io.matriarch.cli.adopt;
 
 import io.matriarch.cli.check.CheckText;
-import io.matriarch.cli.check.ServerCheck;
 import io.matriarch.cli.terminal.ShellLines;
+import io.matriarch.provision.adopt.Adoption;
+import io.matriarch.provision.adopt.AdoptionStage;
+import io.matriarch.provision.adopt.AdoptionStep;
+import io.matriarch.provision.adopt.MigrationStages;
+import io.matriarch.provision.adopt.RunningServer;
+import io.matriarch.provision.adopt.StoredFiles;
+import io.matriarch.provision.check.ServerCheck;
 import io.matriarch.server.DryStart;
 import io.matriarch.server.config.ConfigLine;
 import io.matriarch.server.config.ConfigLine.Effect;
@@ -23,7 +29,11 @@ final class AdoptionText {
     private final CheckText text;
     private final boolean isFull;
 
-    AdoptionText(PrintWriter out, boolean isFull) {
+    /** The connection options, which the suggested check repeats. */
+    private final List<String> arguments;
+
+    AdoptionText(PrintWriter out, boolean isFull, List<String> arguments) {
+        this.arguments = arguments;
         this.isFull = isFull;
         this.out = out;
         this.text = new CheckText(out);
@@ -142,7 +152,7 @@ final class AdoptionText {
         text.title("For the effect of each setting, run:");
         List<String> words =
                 new ArrayList<>(List.of(adoption.installation().zooCfg().toString()));
-        words.addAll(adoption.connection().arguments());
+        words.addAll(arguments);
         out.println("  matriarch server --check --full " + ShellWords.line(words));
     }
 

@@ -1,8 +1,7 @@
 /**
- * The {@code adopt} command, which inspects an Apache ZooKeeper installation and prints the steps for a rolling migration. It changes no
- * files and opens no port.
+ * The options and the output of {@code matriarch adopt}.
  *
- * <p>Source: SURFACE-1, SURFACE-10, SURFACE-12. May use: server with its config, storage, cli.check, cli.terminal, admin.
+ * <p>May use: wire, server, provision.adopt, provision.check, cli.check, cli.contact, cli.terminal.
  */
 @NullMarked
 package io.matriarch.cli.adopt;

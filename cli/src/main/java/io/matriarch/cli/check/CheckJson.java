@@ -1,37 +1,26 @@
 package io.matriarch.cli.check;
 
-import io.matriarch.cli.check.LimitResult.Status;
+import io.matriarch.provision.check.LimitResult.Status;
+import io.matriarch.provision.check.ServerCheck;
 import io.matriarch.server.DryStart;
 import io.matriarch.server.config.ConfigLine;
+import io.matriarch.server.json.Json;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Formats a {@link ServerCheck} as one JSON object, with the same content as {@link CheckText}. */
 public final class CheckJson {
-    private static final JsonMapper MAPPER =
-            JsonMapper.builderWithJackson2Defaults().build();
 
     private CheckJson() {}
 
     /** Returns the check as one line of JSON. */
     public static String of(ServerCheck check) {
-        ObjectNode root = MAPPER.createObjectNode();
+        ObjectNode root = Json.MAPPER.createObjectNode();
         write(root, check);
-        return text(root);
-    }
-
-    /** Serializes {@code node} as one line. */
-    public static String text(ObjectNode node) {
-        return MAPPER.writeValueAsString(node);
-    }
-
-    /** Returns an empty JSON object. */
-    public static ObjectNode object() {
-        return MAPPER.createObjectNode();
+        return Json.MAPPER.writeValueAsString(root);
     }
 
     /** Adds all fields of {@code check} to {@code root}. */

@@ -1,10 +1,15 @@
 package io.matriarch.cli.check;
 
+import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.admin.connection.Network;
+import io.matriarch.admin.context.Context;
 import io.matriarch.admin.report.Progress;
 import io.matriarch.cli.contact.ConnectionOptions;
 import io.matriarch.cli.terminal.AnsiStyle;
 import io.matriarch.cli.terminal.ProgressLine;
+import io.matriarch.provision.check.ClientLoad;
+import io.matriarch.provision.check.ConnectionSettings;
+import io.matriarch.provision.check.ServerHeap;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -54,6 +59,31 @@ public final class CheckOptions {
                 "Their connections and watches are compared with the limits. By default, no server is contacted.");
         connection.worksOnFiles(List.of());
         return connection;
+    }
+
+    /** Returns {@code connection} in the form that the checks use. */
+    public static ConnectionSettings settings(ConnectionOptions connection) {
+        return new ConnectionSettings() {
+            @Override
+            public @Nullable String ownConnectString() {
+                return connection.ownConnectString();
+            }
+
+            @Override
+            public List<String> clientArguments() {
+                return connection.client().arguments();
+            }
+
+            @Override
+            public @Nullable Context context() {
+                return connection.context();
+            }
+
+            @Override
+            public ClientAccess access() {
+                return connection.client().access();
+            }
+        };
     }
 
     /** Queries the servers that {@code --servers} lists. */

@@ -1,9 +1,11 @@
 package io.matriarch.cli.check;
 
 import io.matriarch.admin.report.WordWrap;
-import io.matriarch.cli.check.LimitResult.Status;
 import io.matriarch.cli.terminal.Columns;
 import io.matriarch.cli.terminal.ShellLines;
+import io.matriarch.provision.check.ClientLoad;
+import io.matriarch.provision.check.LimitResult.Status;
+import io.matriarch.provision.check.ServerCheck;
 import io.matriarch.server.DryStart;
 import io.matriarch.server.config.ConfigLine;
 import io.matriarch.server.config.ConfigLine.Effect;

@@ -1,8 +1,7 @@
 /**
- * Implements {@code server --check}, which explains how a server would interpret a zoo.cfg without starting it. It also tests the
- * limits and refusals in docs/reference/compatibility.md.
+ * The options and the output of {@code server --check}.
  *
- * <p>May use: wire, core, storage, server, admin.connection, cli.contact, cli.terminal.
+ * <p>May use: wire, server, admin, provision.check, cli.contact, cli.terminal.
  */
 @NullMarked
 package io.matriarch.cli.check;

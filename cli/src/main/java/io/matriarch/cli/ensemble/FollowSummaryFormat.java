@@ -5,7 +5,7 @@ import static io.matriarch.cli.ensemble.VerifyReport.fields;
 import io.matriarch.admin.verify.DigestDifference;
 import io.matriarch.admin.verify.DigestDifference.Outcome;
 import io.matriarch.admin.verify.FollowSummary;
-import io.matriarch.cli.check.RequiredHeap;
+import io.matriarch.provision.check.RequiredHeap;
 import io.matriarch.wire.text.Sizes;
 import java.time.Duration;
 import java.util.ArrayList;

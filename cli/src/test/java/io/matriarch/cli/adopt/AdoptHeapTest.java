@@ -2,7 +2,8 @@ package io.matriarch.cli.adopt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.cli.check.ServerHeap;
+import io.matriarch.provision.adopt.HeapLocator;
+import io.matriarch.provision.check.ServerHeap;
 import io.matriarch.storage.RealFileSystem;
 import io.matriarch.storage.SnapshotExport;
 import io.matriarch.wire.Bytes;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.cli.check.CheckJson;
 import io.matriarch.cli.check.CheckText;
-import io.matriarch.cli.check.ServerCheck;
 import io.matriarch.cli.ensemble.QuorumStores;
 import io.matriarch.junit.VerifyTier;
+import io.matriarch.provision.check.ServerCheck;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -3,10 +3,10 @@ package io.matriarch.cli.adopt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.cli.check.CheckText;
-import io.matriarch.cli.check.ServerCheck;
 import io.matriarch.cli.ensemble.QuorumStores;
 import io.matriarch.harness.process.ProcessCommand;
 import io.matriarch.junit.VerifyTier;
+import io.matriarch.provision.check.ServerCheck;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

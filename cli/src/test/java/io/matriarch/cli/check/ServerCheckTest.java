@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.junit.VerifyTier;
+import io.matriarch.provision.check.ServerCheck;
 import io.matriarch.server.MatriarchServer;
 import io.matriarch.server.config.ConfigException;
 import io.matriarch.server.config.ConfigLine.Effect;
