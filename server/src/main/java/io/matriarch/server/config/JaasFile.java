@@ -3,6 +3,7 @@ package io.matriarch.server.config;
 import io.matriarch.keys.internal.FileLimit;
 import io.matriarch.storage.TextFiles;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -110,11 +111,20 @@ final class JaasFile {
 
     /** The JDK reads the file again. The content in {@code source} is only searched. */
     private static Configuration parse(Source source) throws IOException {
-        String text = new String(source.content(), StandardCharsets.UTF_8);
-        if (!TextFiles.decodeLeniently(source.content()).equals(text)) {
-            // The JDK would read the mark as part of the first section's name, and so lose that section.
-            throw new IOException("it has a byte order mark; save it as UTF-8 without the mark");
+        String text = TextFiles.decodeLeniently(source.content());
+        if (text.equals(new String(source.content(), StandardCharsets.UTF_8))) {
+            return parse(source, source.file(), text);
         }
+        // The JDK reads only files, and takes a byte order mark for a name. Only this user can read the copy.
+        Path copy = Files.createTempFile("jaas", ".conf");
+        try {
+            return parse(source, Files.writeString(copy, text), text);
+        } finally {
+            Files.delete(copy);
+        }
+    }
+
+    private static Configuration parse(Source source, Path file, String text) throws IOException {
         // The JDK expands ${name} from this JVM's properties, but a tool checks the file for another JVM.
         List<String> borrowed = new ArrayList<>();
         try {
@@ -124,8 +134,7 @@ final class JaasFile {
                     borrowed.add(name);
                 }
             }
-            return Configuration.getInstance(
-                    "JavaLoginConfig", new URIParameter(source.file().toUri()));
+            return Configuration.getInstance("JavaLoginConfig", new URIParameter(file.toUri()));
         } catch (NoSuchAlgorithmException | IllegalArgumentException e) {
             throw new IOException(reasonOf(e));
         } finally {
@@ -157,7 +166,12 @@ final class JaasFile {
     /** Returns the sorted names of the sections that have a login module; empty unless the configuration is a regular file. */
     List<String> sectionNames() {
         // The JDK cannot list the sections, so each word of the file is looked up.
-        String text = source == null ? "" : new String(source.content(), StandardCharsets.UTF_8);
+        String text;
+        try {
+            text = source == null ? "" : TextFiles.decodeLeniently(source.content());
+        } catch (IOException e) {
+            throw new UncheckedIOException("the content was parsed before", e);
+        }
         return find("([^\\s{};=\"'/]+)", text).stream()
                 .distinct()
                 .filter(credentials::has)

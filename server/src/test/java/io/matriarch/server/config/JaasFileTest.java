@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -49,15 +50,18 @@ class JaasFileTest {
     }
 
     @Test
+    void aFileWithAByteOrderMarkGivesTheSameUsers() throws IOException {
+        for (Charset charset : List.of(UTF_8, UTF_16LE, UTF_16BE)) {
+            ServerConfig config = read(("\ufeff" + FILE).getBytes(charset), "", "");
+            assertThat(config.clientAccess().sasl().acceptor()).isEqualTo(USERS);
+            assertThat(config.warnings()).isEmpty();
+        }
+    }
+
+    @Test
     void textThatTheJdkWouldMisread_isRefusedWithTheCause() {
         String marked = "\ufeff" + FILE;
-        for (byte[] content : List.of(
-                marked.getBytes(UTF_8),
-                marked.getBytes(UTF_16LE),
-                marked.getBytes(UTF_16BE),
-                FILE.getBytes(UTF_16LE))) {
-            assertThatThrownBy(() -> read(content, "", "")).hasMessageContaining("byte order mark");
-        }
+        assertThatThrownBy(() -> read(FILE.getBytes(UTF_16LE), "", "")).hasMessageContaining("byte order mark");
         for (String text : List.of("Client { a.B required; };\n" + marked, FILE.replace("Server ", "Server\u00a0"))) {
             assertThatThrownBy(() -> read(text)).hasMessageContaining("invisible");
         }
