@@ -1,5 +1,6 @@
 package io.matriarch.storage;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -34,11 +35,13 @@ public final class TextFiles {
         return decode(content, StandardCharsets.UTF_8, CodingErrorAction.REPLACE);
     }
 
+    @SuppressWarnings("deprecation") // An application that embeds the server can have a Commons IO without the builder.
     private static String decode(byte[] content, Charset usual, CodingErrorAction onInvalid) throws IOException {
-        try (BOMInputStream in = BOMInputStream.builder()
-                .setByteArray(content)
-                .setByteOrderMarks(ByteOrderMark.UTF_8, ByteOrderMark.UTF_16LE, ByteOrderMark.UTF_16BE)
-                .get()) {
+        try (BOMInputStream in = new BOMInputStream(
+                new ByteArrayInputStream(content),
+                ByteOrderMark.UTF_8,
+                ByteOrderMark.UTF_16LE,
+                ByteOrderMark.UTF_16BE)) {
             Charset charset = in.hasBOM() ? Charset.forName(in.getBOMCharsetName()) : usual;
             String text = charset.newDecoder()
                     .onMalformedInput(onInvalid)
