@@ -8,6 +8,7 @@ import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.ServerConfig;
 import java.io.File;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.URL;
@@ -111,7 +112,10 @@ class LazyLibrariesTest {
                 }
             }
             for (String word : List.of("peer", "jrnl", "busy")) {
-                assertThat(FourLetterWord.send(new InetSocketAddress("127.0.0.1", server.clientPort()), word, TIMEOUT))
+                assertThat(FourLetterWord.send(
+                                new InetSocketAddress(InetAddress.getLoopbackAddress(), server.clientPort()),
+                                word,
+                                TIMEOUT))
                         .startsWith("{\"atMicros\":");
             }
         }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.matriarch.storage.PropertiesFile.Entry;
-import io.matriarch.storage.PropertiesFile.Type;
 import java.io.IOException;
 import java.io.StringReader;
 import java.util.List;
@@ -19,12 +18,12 @@ class PropertiesFileTest {
         assertThat(PropertiesFile.parse("# c\\\na=1\\\n  2\n\nb : q\\u0041 \nc\\=d=e\nz=\\uZZ\n"))
                 .extracting(Entry::type, Entry::line, Entry::key, Entry::value)
                 .containsExactly(
-                        tuple(Type.COMMENT, 1, "", ""),
-                        tuple(Type.SETTING, 2, "a", "12"),
-                        tuple(Type.COMMENT, 4, "", ""),
-                        tuple(Type.SETTING, 5, "b", "qA"),
-                        tuple(Type.SETTING, 6, "c=d", "e"),
-                        tuple(Type.MALFORMED, 7, "", ""));
+                        tuple(PropertiesFile.Type.COMMENT, 1, "", ""),
+                        tuple(PropertiesFile.Type.SETTING, 2, "a", "12"),
+                        tuple(PropertiesFile.Type.COMMENT, 4, "", ""),
+                        tuple(PropertiesFile.Type.SETTING, 5, "b", "qA"),
+                        tuple(PropertiesFile.Type.SETTING, 6, "c=d", "e"),
+                        tuple(PropertiesFile.Type.MALFORMED, 7, "", ""));
     }
 
     /** ZooKeeper loads the whole file with {@link Properties}. */
@@ -41,7 +40,7 @@ class PropertiesFileTest {
 
             Properties actual = new Properties();
             PropertiesFile.parse(text).stream()
-                    .filter(entry -> entry.type() == Type.SETTING)
+                    .filter(entry -> entry.type() == PropertiesFile.Type.SETTING)
                     .forEach(entry -> actual.put(entry.key(), entry.value()));
 
             assertThat(actual).as(text).isEqualTo(expected);

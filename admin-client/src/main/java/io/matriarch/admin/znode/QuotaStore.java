@@ -25,7 +25,7 @@ public final class QuotaStore {
     private final ZooKeeper zooKeeper;
     private final String path;
 
-    /** @param usage has a count of 0 if the server does not track usage */
+    /** A quota and its usage, whose count is 0 if the server does not track it. */
     public record Quota(StatsTrack limits, StatsTrack usage) {}
 
     public QuotaStore(ZooKeeper zooKeeper, String path) {

@@ -244,7 +244,7 @@ public final class SnapshotInspection {
         try {
             tree.requireResolvedAcls();
         } catch (MalformedException missing) {
-            find(Finding.wrong(file, -1, file.zxid(), missing.getMessage(), ANOTHER_BASE));
+            find(Finding.wrong(file, -1, file.zxid(), String.valueOf(missing.getMessage()), ANOTHER_BASE));
         }
     }
 }

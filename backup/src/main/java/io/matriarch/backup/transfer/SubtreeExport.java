@@ -37,7 +37,7 @@ public final class SubtreeExport {
         }
     }
 
-    /** @param maskedAcls the number of znodes in whose ACL the server has masked a password hash */
+    /** The counts of an export. {@code maskedAcls} counts the znodes in whose ACL the server has masked a password hash. */
     public record Result(long znodes, long skippedEphemerals, long maskedAcls) {}
 
     private SubtreeExport(String root) {

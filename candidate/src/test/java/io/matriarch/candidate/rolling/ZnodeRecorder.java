@@ -43,9 +43,13 @@ public final class ZnodeRecorder {
         Path directory = Files.createTempDirectory(Path.of("target"), "recorder");
         try (LibraryVersions versions = new LibraryVersions(directory);
                 ApacheServer server = ApacheServer.start(directory);
-                ZooKeeper client = server.client();
                 Application application = versions.start(Version.PREVIOUS, server.address())) {
-            new ZnodeRecorder(application, client).record(ZnodeFixture.of(args[0]));
+            ZooKeeper client = server.client();
+            try {
+                new ZnodeRecorder(application, client).record(ZnodeFixture.of(args[0]));
+            } finally {
+                client.close();
+            }
         }
     }
 
@@ -101,7 +105,7 @@ public final class ZnodeRecorder {
         application.take("/queue", TIMEOUT).orElseThrow().close();
         for (int i = 0; i < LONG_ITEMS; i++) {
             application.enqueue("/overflow", LONG_ID, "item " + i);
-            application.take("/overflow", TIMEOUT).orElseThrow();
+            var _ = application.take("/overflow", TIMEOUT).orElseThrow();
         }
     }
 

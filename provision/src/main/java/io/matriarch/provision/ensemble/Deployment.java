@@ -28,6 +28,8 @@ public final class Deployment {
     private final RestoredDatabase database;
 
     /**
+     * The options of one deployment.
+     *
      * @param isDryRun whether neither the hosts nor the tree may change
      * @param overwrites whether hand edits are discarded
      * @param foundsAgain whether an ensemble that has lost all data may start empty

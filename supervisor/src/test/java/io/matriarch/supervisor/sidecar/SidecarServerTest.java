@@ -58,7 +58,7 @@ class SidecarServerTest {
                 .sessionTimeout(TIMEOUT)
                 .start();
         other = ElectionSession.builder(ensemble.connectString()).start();
-        metrics = MetricsEndpoint.start(new InetSocketAddress("127.0.0.1", 0), session, log::add);
+        metrics = MetricsEndpoint.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), session, log::add);
         listen(LocalUsers.EVERYONE);
     }
 

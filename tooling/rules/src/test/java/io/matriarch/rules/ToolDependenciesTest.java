@@ -19,7 +19,7 @@ class ToolDependenciesTest {
                 "logging",
                 "io.matriarch.keys..",
                 "io.matriarch.server",
-                "io.matriarch.server.json",
+                "io.matriarch.server.internal.log",
                 "tools.jackson..",
                 "ch.qos.logback..",
                 "org.slf4j..",
@@ -162,6 +162,8 @@ class ToolDependenciesTest {
                         "io.matriarch.console..",
                         "io.matriarch.provision..",
                         "io.matriarch.supervisor..")
+                .and()
+                .doNotHaveSimpleName("LoadProcess") // the main class of a child JVM
                 .should()
                 .dependOnClassesThat()
                 .belongToAnyOf(PrintWriter.class)

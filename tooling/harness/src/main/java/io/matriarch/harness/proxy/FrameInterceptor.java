@@ -38,8 +38,8 @@ final class FrameInterceptor implements StreamInterceptor {
     @Override
     public void copyToServer(InputStream client, OutputStream server) throws IOException {
         DataInputStream in = new DataInputStream(new BufferedInputStream(client));
-        ByteBuffer frame = read(in);
-        if (!interceptor.admits(frame.getLong(REQUEST_SESSION_OFFSET))) {
+        byte[] frame = read(in);
+        if (!interceptor.admits(ByteBuffer.wrap(frame).getLong(REQUEST_SESSION_OFFSET))) {
             write(EXPIRED, toClient.join());
             in.transferTo(OutputStream.nullOutputStream());
             return;
@@ -47,15 +47,17 @@ final class FrameInterceptor implements StreamInterceptor {
         int xid = NO_XID;
         Cut cut = interceptor.onConnect();
         while (cut == Cut.NONE) {
-            write(frame.array(), server);
+            write(frame, server);
             frame = read(in);
-            xid = frame.getInt();
+            xid = ByteBuffer.wrap(frame).getInt();
             cut = interceptor.on(new ClientProxy.Request(
-                    sessionId, frame.getInt(), new String(frame.array(), StandardCharsets.ISO_8859_1)));
+                    sessionId,
+                    ByteBuffer.wrap(frame).getInt(Integer.BYTES),
+                    new String(frame, StandardCharsets.ISO_8859_1)));
         }
         if (cut != Cut.REQUEST) {
             last = new LastRequest(cut, xid);
-            write(frame.array(), server);
+            write(frame, server);
             // The other direction closes the connection when the reply arrives.
             in.transferTo(OutputStream.nullOutputStream());
         }
@@ -65,18 +67,20 @@ final class FrameInterceptor implements StreamInterceptor {
     public void copyToClient(InputStream server, OutputStream client) throws IOException {
         toClient.complete(client);
         DataInputStream in = new DataInputStream(new BufferedInputStream(server));
-        ByteBuffer frame = read(in);
-        sessionId = frame.getLong(RESPONSE_SESSION_OFFSET);
-        for (int xid = NO_XID; last.cut() == Cut.NONE || xid != last.xid(); xid = frame.getInt()) {
-            write(frame.array(), client);
+        byte[] frame = read(in);
+        sessionId = ByteBuffer.wrap(frame).getLong(RESPONSE_SESSION_OFFSET);
+        for (int xid = NO_XID;
+                last.cut() == Cut.NONE || xid != last.xid();
+                xid = ByteBuffer.wrap(frame).getInt()) {
+            write(frame, client);
             frame = read(in);
         }
         if (last.cut() == Cut.AFTER_REPLY) {
-            write(frame.array(), client);
+            write(frame, client);
         }
     }
 
-    private static ByteBuffer read(DataInputStream in) throws IOException {
+    private static byte[] read(DataInputStream in) throws IOException {
         int length = in.readInt();
         if (length < 0 || length > MAX_FRAME_BYTES) {
             // Another test's server can still dial a port that it has lost to this proxy.
@@ -84,7 +88,7 @@ final class FrameInterceptor implements StreamInterceptor {
         }
         byte[] frame = new byte[length];
         in.readFully(frame);
-        return ByteBuffer.wrap(frame);
+        return frame;
     }
 
     private static void write(byte[] frame, OutputStream out) throws IOException {
