@@ -130,7 +130,6 @@ public final class RawConnection implements AutoCloseable {
         return content;
     }
 
-
     /** Reads the start of the next frame without allocating, discards the rest through {@code scratch}, and returns its length. */
     int readUpTo(byte[] start, byte[] scratch) throws IOException {
         int length = in.readInt();

@@ -1,6 +1,5 @@
 package io.matriarch.bench.report.result;
 
-
 /** A row of the report. */
 public enum ReportMetric {
     YOUNG_WRITES(Section.COLD, "1 KiB writes, 16 clients × 64 in flight, first 3 s", "/s"),
