@@ -83,7 +83,7 @@ final class SecurityPropertyCheck {
             case "ssl" -> unknown(name, group, SSL);
             case "auth" ->
                 key.equals("credentials") ? credentialsProblem(environment, value) : unknown(name, group, AUTH);
-            case "acl", "path" -> null; // path would count as a misspelled auth
+            case "acl" -> null;
             case "tls" -> "unknown key; did you mean ssl?";
             default -> {
                 String meant = ClientKeys.nearest(group, GROUPS);

@@ -147,9 +147,9 @@ public final class ClientKeys {
         String nearest = null;
         int least = Math.min(MAX_TYPING_ERRORS, typed.length() / 4) + 1;
         for (String candidate : known) {
-            int errors = candidate.equals(PREFIX + key) ? 0 : unmatched(typed, letters(candidate));
-            if (errors < least) {
-                least = errors;
+            int distance = candidate.equals(PREFIX + key) ? 0 : distance(typed, letters(candidate));
+            if (distance < least) {
+                least = distance;
                 nearest = candidate;
             }
         }
@@ -160,10 +160,25 @@ public final class ClientKeys {
         return key.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
     }
 
-    /** Counts the letters that one text has and the other lacks, in any order. A typing error adds at most one. */
-    private static int unmatched(String one, String other) {
-        List<Integer> rest = new ArrayList<>(one.chars().boxed().toList());
-        other.chars().boxed().forEach(rest::remove);
-        return rest.size() + Math.max(0, other.length() - one.length());
+    /** Counts the insertions, deletions, replacements and swaps that turn one text into the other. */
+    private static int distance(String one, String other) {
+        int[][] costs = new int[one.length() + 1][other.length() + 1];
+        for (int i = 0; i <= one.length(); i++) {
+            for (int j = 0; j <= other.length(); j++) {
+                if (i == 0 || j == 0) {
+                    costs[i][j] = i + j;
+                    continue;
+                }
+                int replaced = costs[i - 1][j - 1] + (one.charAt(i - 1) == other.charAt(j - 1) ? 0 : 1);
+                costs[i][j] = Math.min(replaced, Math.min(costs[i - 1][j], costs[i][j - 1]) + 1);
+                if (i > 1
+                        && j > 1
+                        && one.charAt(i - 1) == other.charAt(j - 2)
+                        && one.charAt(i - 2) == other.charAt(j - 1)) {
+                    costs[i][j] = Math.min(costs[i][j], costs[i - 2][j - 2] + 1);
+                }
+            }
+        }
+        return costs[one.length()][other.length()];
     }
 }
