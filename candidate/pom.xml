@@ -46,6 +46,7 @@
 
   <build>
     <plugins>
+      <plugin><groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId></plugin>
       <plugin>
         <!-- Sizes the pool that junit-platform.properties enables. -->
         <groupId>org.apache.maven.plugins</groupId>

@@ -10,6 +10,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -89,6 +91,19 @@ class ShutdownHookTest extends TwoSessions {
                             .whileLeading(leadership -> workAndExit())
                             .start();
                 }
+                case "slow overrun callback" -> {
+                    Runnable slowClose = () -> {
+                        new CompletableFuture<>()
+                                .completeOnTimeout(null, 1, TimeUnit.SECONDS)
+                                .join();
+                        System.out.println("closed");
+                    };
+                    ShutdownHook.add(slowClose, new CompletableFuture<>());
+                    ShutdownHook.runOverrunCallback(() -> {
+                        System.out.println("working");
+                        new CompletableFuture<>().join();
+                    });
+                }
                 default ->
                     session.candidacy("/e").whileLeading(leadership -> work()).start();
             }
@@ -140,5 +155,10 @@ class ShutdownHookTest extends TwoSessions {
     void systemExitAfterSigterm_endsTheProcess_whichKeepsItsPlaceUntilThen(String kind) {
         assertThat(stop(kind)).contains("stopped");
         assertThat(server.temporaryPaths("/e")).hasSize(1);
+    }
+
+    @Test
+    void slowOverrunCallback_doesNotCutOtherRecipesShort() {
+        assertThat(stop("slow overrun callback")).contains("closed");
     }
 }

@@ -1,8 +1,8 @@
 package io.matriarch.candidate.internal.concurrent;
 
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -15,11 +15,10 @@ import org.jspecify.annotations.Nullable;
  * no class loader alive. Thread-safe.
  */
 public final class ShutdownHook {
-    /** An overrun callback that takes longer may be inside {@code System.exit}, where it waits for this hook. */
-    private static final long CALLBACK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long POLL_MILLIS = 100;
 
-    /** The deadline of each overrun callback in progress. */
-    private static final Map<Thread, Long> CALLBACKS = new ConcurrentHashMap<>();
+    /** The threads that run an overrun callback. */
+    private static final Set<Thread> CALLBACKS = ConcurrentHashMap.newKeySet();
 
     private static final Set<Runnable> CLOSERS = new HashSet<>();
     private static @Nullable Thread hook;
@@ -39,9 +38,9 @@ public final class ShutdownHook {
         CompletableFuture<Void> _ = closed.thenRun(() -> remove(close));
     }
 
-    /** Runs an overrun callback. It must be able to end the process at once, so the hook stops waiting if the callback does not return. */
+    /** Runs an overrun callback. It must be able to end the process at once, so the hook stops waiting if it calls {@code System.exit}. */
     public static void runOverrunCallback(Runnable callback) {
-        CALLBACKS.put(Thread.currentThread(), System.nanoTime() + CALLBACK_NANOS);
+        CALLBACKS.add(Thread.currentThread());
         try {
             callback.run();
         } finally {
@@ -87,13 +86,18 @@ public final class ShutdownHook {
         try {
             boolean isOver = false;
             while (!isOver) {
-                isOver = closed.await(CALLBACK_NANOS, TimeUnit.NANOSECONDS)
-                        || CALLBACKS.values().stream()
-                                .anyMatch(deadline -> Deadline.isDue(deadline, System.nanoTime()));
+                isOver = closed.await(POLL_MILLIS, TimeUnit.MILLISECONDS)
+                        || CALLBACKS.stream().anyMatch(ShutdownHook::isExiting);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    private static boolean isExiting(Thread thread) {
+        return Arrays.stream(thread.getStackTrace())
+                .anyMatch(frame -> frame.getClassName().equals(Runtime.class.getName())
+                        && frame.getMethodName().equals("exit"));
     }
 
     /**
@@ -107,11 +111,7 @@ public final class ShutdownHook {
 
         @Override
         public void start() {
-            boolean isExit = StackWalker.getInstance()
-                    .walk(frames ->
-                            frames.anyMatch(frame -> frame.getClassName().equals(Runtime.class.getName())
-                                    && frame.getMethodName().equals("exit")));
-            if (!isExit) {
+            if (!isExiting(Thread.currentThread())) {
                 super.start();
             }
         }

@@ -252,31 +252,16 @@ public final class ServerHost implements CoreLoop.Owner {
         return warning == null ? List.of() : List.of(warning);
     }
 
+    @SuppressWarnings("FutureReturnValueIgnored") // the journal is flushed again at shutdown
     private ElectionJournal electionJournal(TraceLog traces) {
-        long startedNanos = System.nanoTime();
         ElectionJournal kept = ElectionJournal.in(
                 config.dataDir(),
                 config.self(),
                 ProcessInfo.version(),
                 CoreLoop::now,
-                write -> scheduleJournal(write, startedNanos));
+                write -> transport.loop().schedule(write, ElectionJournal.DELAY_MILLIS, TimeUnit.MILLISECONDS));
         traces.addListener(kept::traced);
         return kept;
-    }
-
-    /** The first write initializes the JSON mapper, which would take CPU time from a server that is still starting. */
-    @SuppressWarnings("FutureReturnValueIgnored") // the journal is flushed again at shutdown
-    private void scheduleJournal(Runnable write, long startedNanos) {
-        Runnable unlessStarting = () -> {
-            PeerStatus status = coreLoop.status();
-            boolean isServing = status != null && status.isServing();
-            if (isServing || System.nanoTime() - startedNanos > ElectionJournal.MAX_STARTUP_DELAY.toNanos()) {
-                write.run();
-            } else {
-                scheduleJournal(write, startedNanos);
-            }
-        };
-        transport.loop().schedule(unlessStarting, ElectionJournal.DELAY_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     private PeerGates peerGates(TlsKeys keys, RepeatedWarnings peerWarnings) {
