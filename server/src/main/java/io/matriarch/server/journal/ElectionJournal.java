@@ -11,7 +11,6 @@ import io.matriarch.wire.election.PeerState;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -37,9 +36,6 @@ import org.slf4j.LoggerFactory;
 public final class ElectionJournal {
     /** The delay between the first buffered entry and the write. */
     public static final int DELAY_MILLIS = 200;
-
-    /** The longest time that a starting server postpones the write until it serves. */
-    public static final Duration MAX_STARTUP_DELAY = Duration.ofSeconds(2);
 
     /** The maximum number of buffered entries. Further entries are dropped and counted. */
     static final int MAX_WAITING = 20_000;
