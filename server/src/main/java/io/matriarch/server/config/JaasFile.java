@@ -13,6 +13,7 @@ import java.security.Security;
 import java.security.URIParameter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -25,6 +26,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class JaasFile {
     static final String OPTION = ClientSaslKeys.JAAS_FILE.name();
+
+    /** Phrases of the JDK's messages, which have no line number, and their meaning. */
+    private static final Map<String, String> CAUSES = Map.of(
+            "end of file", "it ends too early, so check the final braces and semicolons",
+            "Invalid control flag",
+                    "a login module lacks its control flag, such as required, or has a semicolon among its options",
+            "multiple entries", "a section is repeated",
+            "expand", "a ${property} is not set");
 
     private final JaasCredentials credentials;
     private final Configuration sections;
@@ -142,12 +151,16 @@ final class JaasFile {
         }
     }
 
-    /** The JDK's message quotes a token, which can be a password. Only its line number is safe to use. */
+    /** The JDK's message quotes a token, which can be a password. Only its line number and its fixed phrases are safe to use. */
     private static String reasonOf(Exception failure) {
         String message = String.valueOf((failure.getCause() == null ? failure : failure.getCause()).getMessage());
+        String cause = CAUSES.entrySet().stream()
+                .filter(phrase -> message.contains(phrase.getKey()))
+                .map(Map.Entry::getValue)
+                .findFirst()
+                .orElse("check its double quotes, semicolons and // comments");
         List<String> line = find("^Configuration Error:\\s+Line ([\\d,]+):", message);
-        return (line.isEmpty() ? "the JVM cannot load it" : "syntax error in line " + line.get(0))
-                + "; check its double quotes, semicolons and // comments, that no section is repeated, and that each ${property} is set";
+        return (line.isEmpty() ? "the JVM cannot load it" : "syntax error in line " + line.get(0)) + "; " + cause;
     }
 
     private static List<String> find(String pattern, String text) {

@@ -208,7 +208,9 @@ final class KeySpelling {
             }
             int least = stems.stream().mapToInt(family::editCost).min().orElse(UNRELATED);
             String suffix = ConfigKeys.isMembership(family.name) ? "\\d+" : ".+";
-            return key.matches(".*\\." + Pattern.quote(family.name) + suffix) ? Math.min(least, EXTRA_PREFIX) : least;
+            return key.matches(".*[^a-zA-Z0-9]" + Pattern.quote(family.name) + suffix)
+                    ? Math.min(least, EXTRA_PREFIX)
+                    : least;
         }
     }
 }

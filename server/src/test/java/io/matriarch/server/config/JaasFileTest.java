@@ -101,13 +101,15 @@ class JaasFileTest {
                         FILE.replace("2\"", "2\","),
                         "line 3",
                         FILE.replace("};", "}"),
-                        "semicolons",
+                        "ends too early",
+                        "Server { a.B user_hunter=b; };",
+                        "control flag",
                         FILE.replace("user_ann=", "; user_ann "),
-                        "semicolons",
+                        "semicolon",
                         FILE.replace("hunter€2", "${hunter}"),
-                        "${property}",
+                        "${property} is not set",
                         FILE + FILE,
-                        "no section is repeated")
+                        "a section is repeated")
                 .forEach((text, fact) -> assertThatThrownBy(() -> read(text))
                         .hasMessageContaining(fact)
                         .hasMessageNotContaining("hunter")

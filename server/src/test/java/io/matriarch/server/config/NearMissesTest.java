@@ -123,6 +123,7 @@ class NearMissesTest {
                 "authProvider.");
         assertRefused("JVM zookeeper.authProviderSasl=a.B", "authProvider.");
         assertRefused("authProvder.sasl.1=a.B", "authProvider.");
+        assertRefused("KAFKA_authProvider.1=a.B", "authProvider.");
         assertRefused("JVM javax.security.auth.login.config=/etc/jaas.conf", "-Djava.security.auth.login.config");
         assertRefused("java.security.auth.login.config=/etc/jaas.conf", "-Djava.security.auth.login.config");
         assertRefused("JVM java.security.auth.login.conf=/etc/jaas.conf", "-Djava.security.auth.login.config");

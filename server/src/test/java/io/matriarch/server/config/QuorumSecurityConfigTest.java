@@ -174,7 +174,8 @@ class QuorumSecurityConfigTest {
         assertRefused(on + "ssl.quorum.keyStore.type=DKS\n", "must be JKS, PKCS12 or PEM; others are not supported");
         assertRefused(on + "ssl.quorum.keyStore.type=BCFKS\n", "convert the store with keytool -importkeystore");
         assertRefused(on + "ssl.quorum.clientAuth=maybe\n", "must be need, want or none");
-        assertRefused(on + "ssl.quorum.keyStore.passwordPath=/no/such\n", "passwordPath=/no/such: cannot be read");
+        Path missing = dir.resolve("missing");
+        assertRefused(on + "ssl.quorum.keyStore.passwordPath=" + missing + "\n", missing + ": cannot be read");
         assertRefused("sslQuorum=true\n", "ssl.quorum.keyStore.location: is missing; TLS between servers needs");
         assertRefused("sslQuorum=true\n", "ssl.quorum.trustStore.location: is missing; TLS between servers needs");
         assertRefused(on + "ssl.quorum.trustStore.location=/no/such.p12\n", "cannot be read: /no/such.p12");

@@ -2,6 +2,7 @@ package io.matriarch.server.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.junit.VerifyTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,6 +81,15 @@ class SecretsTest {
     Path dir;
 
     @Test
+    void aJoinedSecretIsCutOffAlsoUnderAWrongKey() {
+        for (String key : List.of("ssl.keyStore.passwd", "ssl.keyStore.passwordPath", "matriarch.session.secretFile")) {
+            assertThat(Secrets.parseable("tickTime", "2000" + key + "=" + SECRET))
+                    .doesNotContain(SECRET);
+        }
+    }
+
+    @Test
+    @VerifyTier
     void noMistakeDisclosesASecret() throws IOException {
         Files.writeString(dir.resolve("myid"), "1");
         Files.writeString(dir.resolve("a.p12"), "");
