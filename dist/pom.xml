@@ -85,6 +85,10 @@
           <relocations>
             <!-- ZooKeeper's version would hide the newer one that Solr's tools need on the same class path. -->
             <relocation><pattern>org.apache.commons.cli</pattern><shadedPattern>io.matriarch.shaded.org.apache.commons.cli</shadedPattern></relocation>
+            <!-- ZooKeeper does not ship these, so they must not hide the copies of a program that swaps the jar. -->
+            <relocation><pattern>org.apache.commons.lang3</pattern><shadedPattern>io.matriarch.shaded.org.apache.commons.lang3</shadedPattern></relocation>
+            <relocation><pattern>org.apache.commons.text</pattern><shadedPattern>io.matriarch.shaded.org.apache.commons.text</shadedPattern></relocation>
+            <relocation><pattern>io.prometheus.metrics</pattern><shadedPattern>io.matriarch.shaded.io.prometheus.metrics</shadedPattern></relocation>
           </relocations>
           <filters>
             <!-- Files that several libraries contain. Licenses are shipped next to the jar, and a module descriptor would apply to the whole jar. -->

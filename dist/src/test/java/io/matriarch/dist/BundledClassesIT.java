@@ -147,6 +147,16 @@ class BundledClassesIT {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"org/apache/commons/lang3/", "org/apache/commons/text/", "io/prometheus/metrics/"})
+    void libraryThatZooKeeperLacks_doesNotHideTheHostsCopy(String directory) throws IOException {
+        try (JarFile jar = new JarFile(TARBALL_JAR)) {
+            assertThat(jar.stream().map(entry -> entry.getName()))
+                    .noneMatch(name -> name.startsWith(directory) && name.endsWith(".class"))
+                    .anyMatch(name -> name.startsWith("io/matriarch/shaded/" + directory));
+        }
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {TARBALL_JAR, "../cli/target/launcher/matriarch.jar"})
     void serviceFiles_areMerged_andNameOnlyBundledClasses(String file) throws IOException {
         Map<String, List<String>> providers = new TreeMap<>();

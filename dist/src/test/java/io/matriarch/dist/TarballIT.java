@@ -121,7 +121,11 @@ class TarballIT {
         assertThat(packed.keySet().stream().filter(name -> !Arrays.equals(packed.get(name), compiled.get(name))))
                 .allSatisfy(name -> assertThat(new String(compiled.get(name), StandardCharsets.ISO_8859_1))
                         .as(name)
-                        .containsAnyOf("org/bouncycastle/", "org/apache/commons/cli/"));
+                        .containsAnyOf(
+                                "org/bouncycastle/",
+                                "org/apache/commons/cli/",
+                                "org/apache/commons/text/",
+                                "io/prometheus/metrics/"));
     }
 
     private static List<Path> ownJars() throws IOException {
