@@ -21,11 +21,10 @@ final class Script {
     }
 
     /** Decodes a script as its byte order mark says, or as UTF-8. {@link LineTokenizer} rejects a line with invalid bytes. */
+    @SuppressWarnings("deprecation") // A program that has swapped the jar can have a Commons IO without the builder.
     static BufferedReader reader(InputStream input) throws IOException {
-        BOMInputStream in = BOMInputStream.builder()
-                .setInputStream(input)
-                .setByteOrderMarks(ByteOrderMark.UTF_8, ByteOrderMark.UTF_16LE, ByteOrderMark.UTF_16BE)
-                .get();
+        BOMInputStream in =
+                new BOMInputStream(input, ByteOrderMark.UTF_8, ByteOrderMark.UTF_16LE, ByteOrderMark.UTF_16BE);
         return new BufferedReader(new InputStreamReader(
                 in, in.hasBOM() ? Charset.forName(in.getBOMCharsetName()) : StandardCharsets.UTF_8));
     }
