@@ -63,7 +63,12 @@ public final class PrivateFiles {
     }
 
     public static String read(Path file) throws IOException {
-        return TextFiles.decode(FileLimit.SETTINGS.read(file), StandardCharsets.UTF_8);
+        byte[] content = FileLimit.SETTINGS.read(file);
+        try {
+            return TextFiles.decode(content, StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new IOException("cannot read " + file + ": " + e.getMessage(), e);
+        }
     }
 
     /** Returns null if there is no such file. */

@@ -125,7 +125,13 @@ final class JaasFile {
             return parse(source, source.file(), text);
         }
         // The JDK reads only files, and takes a byte order mark for a name. Only this user can read the copy.
-        Path copy = Files.createTempFile("jaas", ".conf");
+        Path copy;
+        try {
+            copy = Files.createTempFile("jaas", ".conf");
+        } catch (IOException e) {
+            throw new IOException(
+                    "its byte order mark requires a writable java.io.tmpdir; save it as UTF-8 without the mark", e);
+        }
         try {
             return parse(source, Files.writeString(copy, text), text);
         } finally {
