@@ -93,7 +93,7 @@ class ReferencesTest {
 
     @Test
     void everyPackageAndClassOnTheArchitecturePage_exists() {
-        assertNamesExist("docs/internals/architecture.md");
+        assertNamesExist("docs/internals/architecture.md", "zoo.cfg", "ensemble.json", "setup.sh");
     }
 
     @Test
