@@ -21,6 +21,7 @@ import tools.jackson.databind.json.JsonMapper;
 final class Inventory {
     private static final String SERVER = "server/src/main/java/io/matriarch/server/";
     private static final String CLI = "cli/src/main/java/io/matriarch/cli/";
+    private static final String SUPERVISOR = "supervisor/src/main/java/io/matriarch/supervisor/";
 
     private Inventory() {}
 
@@ -75,14 +76,14 @@ final class Inventory {
     }
 
     static List<String> sidecarRoutes() {
-        return find("sidecar ", read(CLI + "sidecar/StreamHandler.java"), "\"(/[\\w/-]+)\"");
+        return find("sidecar ", read(SUPERVISOR + "sidecar/StreamHandler.java"), "\"(/[\\w/-]+)\"");
     }
 
     /** Returns the routes of {@code --metrics} and {@code --http}. */
     static List<String> endpoints() {
         return find(
                 "endpoint ",
-                read(CLI + "metrics/MetricsEndpoint.java") + read(CLI + "elect/LeaderEndpoint.java"),
+                read(SUPERVISOR + "metrics/MetricsEndpoint.java") + read(SUPERVISOR + "elect/LeaderEndpoint.java"),
                 "\"(/\\w+)\"");
     }
 
