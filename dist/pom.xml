@@ -89,6 +89,7 @@
             <relocation><pattern>org.apache.commons.lang3</pattern><shadedPattern>io.matriarch.shaded.org.apache.commons.lang3</shadedPattern></relocation>
             <relocation><pattern>org.apache.commons.text</pattern><shadedPattern>io.matriarch.shaded.org.apache.commons.text</shadedPattern></relocation>
             <relocation><pattern>io.prometheus.metrics</pattern><shadedPattern>io.matriarch.shaded.io.prometheus.metrics</shadedPattern></relocation>
+            <relocation><pattern>io.micrometer.prometheusmetrics</pattern><shadedPattern>io.matriarch.shaded.io.micrometer.prometheusmetrics</shadedPattern></relocation>
           </relocations>
           <filters>
             <!-- Files that several libraries contain. Licenses are shipped next to the jar, and a module descriptor would apply to the whole jar. -->

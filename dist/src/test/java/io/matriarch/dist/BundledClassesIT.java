@@ -147,7 +147,13 @@ class BundledClassesIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"org/apache/commons/lang3/", "org/apache/commons/text/", "io/prometheus/metrics/"})
+    @ValueSource(
+            strings = {
+                "org/apache/commons/lang3/",
+                "org/apache/commons/text/",
+                "io/prometheus/metrics/",
+                "io/micrometer/prometheusmetrics/"
+            })
     void libraryThatZooKeeperLacks_doesNotHideTheHostsCopy(String directory) throws IOException {
         try (JarFile jar = new JarFile(TARBALL_JAR)) {
             assertThat(jar.stream().map(entry -> entry.getName()))

@@ -125,7 +125,8 @@ class TarballIT {
                                 "org/bouncycastle/",
                                 "org/apache/commons/cli/",
                                 "org/apache/commons/text/",
-                                "io/prometheus/metrics/"));
+                                "io/prometheus/metrics/",
+                                "io/micrometer/prometheusmetrics/"));
     }
 
     private static List<Path> ownJars() throws IOException {
