@@ -82,7 +82,11 @@ class SecretsTest {
 
     @Test
     void aJoinedSecretIsCutOffAlsoUnderAWrongKey() {
-        for (String key : List.of("ssl.keyStore.passwd", "ssl.keyStore.passwordPath", "matriarch.session.secretFile")) {
+        for (String key : List.of(
+                "ssl.keyStore.pass",
+                "ssl.keyStore.passwd",
+                "ssl.keyStore.passwordPath",
+                "matriarch.session.secretFile")) {
             assertThat(Secrets.parseable("tickTime", "2000" + key + "=" + SECRET))
                     .doesNotContain(SECRET);
         }
