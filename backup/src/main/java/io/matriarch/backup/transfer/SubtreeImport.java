@@ -14,7 +14,7 @@ import org.apache.zookeeper.ZooKeeper;
 
 /** Creates the znodes of a subtree file. It writes nothing until the whole file is valid and fits the live tree. */
 public final class SubtreeImport {
-    /** Numbered names need not be sequential, so an import spends only this much on counters unless it is told to. */
+    /** Numbered names need not be sequential, so by default an import spends only this much on counters. */
     private static final long MAX_COUNTER_STEPS = 10_000;
 
     private SubtreeImport() {}
