@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.candidate.internal.blocking.BlockingRequests;
 import io.matriarch.candidate.internal.job.JobInternals;
+import io.matriarch.candidate.internal.job.LeaseGivenUp;
 import io.matriarch.junit.VerifyTier;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -125,6 +126,23 @@ class JobRecoveryTest extends TwoSessions {
         awaitOutcomes(second, JobRun.Outcome.LEFT, JobRun.Outcome.DONE);
         awaitWarning(PATH, hour(3).toString(), "abandoned");
         assertThat(second.abandonedRuns()).isOne();
+    }
+
+    @Test
+    void runThatGivesUpALeaseThatIsStillValid_isAbandoned_andRetriedUnderANewLeadership() throws Exception {
+        List<Long> terms = new CopyOnWriteArrayList<>();
+        ScheduledJob job = startFirst(dailyAt(3, session).retryAbandoned(1), (due, leadership) -> {
+            terms.add(leadership.term());
+            runs.add(due);
+            if (terms.size() == 1) {
+                now = now.plusSeconds(1); // attempts differ in their start time
+                throw new LeaseGivenUp();
+            }
+        });
+        awaitOutcomes(job, JobRun.Outcome.LEFT, JobRun.Outcome.DONE);
+        assertThat(nextRun()).isEqualTo(hour(3));
+        assertThat(terms).hasSize(2).doesNotHaveDuplicates();
+        assertThat(job.abandonedRuns()).isOne();
     }
 
     @Test

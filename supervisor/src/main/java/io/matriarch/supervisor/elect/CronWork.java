@@ -3,6 +3,7 @@ package io.matriarch.supervisor.elect;
 import io.matriarch.candidate.Leadership;
 import io.matriarch.candidate.ScheduledJob;
 import io.matriarch.candidate.internal.job.DrainingCheck;
+import io.matriarch.candidate.internal.job.LeaseGivenUp;
 import io.matriarch.candidate.internal.job.OverrunCheck;
 import java.time.Duration;
 import java.time.Instant;
@@ -86,8 +87,9 @@ final class CronWork implements ScheduledJob.ExitCodeWork {
                     return status;
                 }
                 infoOutput.accept("the run for " + due + " was stopped, and exited with status " + status);
-                if (process.isStalled() && leadership.isCurrent()) {
-                    throw new IllegalStateException("the command was stopped because this process stalled");
+                if (process.isStalled()) {
+                    // The lease may still be valid, if its last renewal did not reach the guard.
+                    throw new LeaseGivenUp();
                 }
             }
         } finally {

@@ -459,7 +459,10 @@ final class JobRunner implements CandidacyBuilder.Task {
                 if (isReserved) {
                     session.userThreads().execute(() -> keeper.renewUntil(call.over(), stopping));
                 }
-                if (!call.await() || !leadership.isCurrent()) {
+                // The next leadership handles an abandoned run.
+                if (!call.await()
+                        || !leadership.isCurrent()
+                        || unrecorded.join().outcome() == JobRun.Outcome.LEFT) {
                     return false;
                 }
                 idleSince = clock.instant();

@@ -193,6 +193,8 @@ final class RunExecutor {
             OptionalInt exitCode = OptionalInt.empty();
             try {
                 exitCode = work.run(run.due(), lease);
+            } catch (LeaseGivenUp _) {
+                lease.expire();
             } catch (Throwable e) { // an Error in user code too
                 failure = e;
             }

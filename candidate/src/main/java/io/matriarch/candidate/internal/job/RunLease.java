@@ -111,6 +111,12 @@ final class RunLease implements Leadership {
         cancelExtension();
     }
 
+    /** Ends the run as if the election's lease had expired. */
+    synchronized void expire() {
+        end = endReason().orElse(EndReason.LEASE_EXPIRED);
+        cancelExtension();
+    }
+
     @Override
     public synchronized Optional<EndReason> endReason() {
         if (end == null) {
