@@ -4,10 +4,9 @@ import io.matriarch.core.session.SessionPasswords;
 import io.matriarch.provision.directory.HostFiles;
 import io.matriarch.provision.directory.PrivateFiles;
 import io.matriarch.server.config.Secrets;
+import io.matriarch.storage.PropertiesFile;
 import java.io.IOException;
-import java.io.StringReader;
 import java.util.Map;
-import java.util.Properties;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -19,19 +18,25 @@ enum ManagedFile {
     SETTINGS(HostFiles.SETTINGS) {
         @Override
         Map<String, String> values(String text) throws IOException {
-            Properties properties = new Properties();
-            properties.load(new StringReader(text));
             Map<String, String> values = new TreeMap<>();
-            properties.stringPropertyNames().stream()
-                    .filter(key -> !key.matches("(server|group|weight)\\.\\d+|dynamicConfigFile|peerType"))
-                    .forEach(key -> values.put(key, properties.getProperty(key).strip()));
+            for (PropertiesFile.Entry entry : PropertiesFile.parse(text)) {
+                if (entry.type() == PropertiesFile.Type.MALFORMED) {
+                    throw new IOException(fileName() + ":" + entry.line() + ": " + PropertiesFile.INVALID_ESCAPE);
+                } else if (entry.type() == PropertiesFile.Type.SETTING
+                        && !entry.key().matches("(server|group|weight)\\.\\d+|dynamicConfigFile|peerType")) {
+                    values.put(entry.key(), entry.value());
+                }
+            }
             return values;
         }
 
         @Override
         String with(String text, String key, @Nullable String value) {
-            return without(text, "[ \\t]*" + Pattern.quote(key) + "(?:[ \\t=:](?:.*\\\\\\R)*.*)?")
-                    + (value == null ? "" : PrivateFiles.property(key, value));
+            String rest = PropertiesFile.parse(text).stream()
+                    .filter(entry -> !entry.key().equals(key))
+                    .map(entry -> entry.text() + "\n")
+                    .collect(Collectors.joining());
+            return rest + (value == null ? "" : PrivateFiles.property(key, value));
         }
 
         @Override
