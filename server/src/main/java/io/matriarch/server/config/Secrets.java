@@ -104,7 +104,7 @@ public final class Secrets {
 
         /** The start of a secret setting. The other separators need more of its name, because they also follow hosts and paths. */
         static final Pattern JOINED = Pattern.compile(
-                "(?i)(pas+w(or)?d(path)?|\\.pass|\\.pwd|secretfile|superdigest)\\s*=|(store\\.password|\\.superpassword|\\.superdigest)(\\s*:|\\s++(?!#\\s|//|;\\s))");
+                "(?i)(pass|pasw|pwd|secret|superdigest)[\\w.]{0,40}\\s*=|(store\\.pass(word)?|\\.superpassword|\\.superdigest)(\\s*:|\\s++(?!#\\s|//|;\\s))");
 
         static final Pattern NAME_BEFORE_TEXT = Pattern.compile("(?is)(password(?!path$)|superdigest)(?=.)");
     }

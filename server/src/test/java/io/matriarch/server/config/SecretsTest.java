@@ -84,12 +84,17 @@ class SecretsTest {
     void aJoinedSecretIsCutOffAlsoUnderAWrongKey() {
         for (String key : List.of(
                 "ssl.keyStore.pass",
+                "ssl.keyStorePass",
+                "ssl.keyStore.passphrase",
+                "ssl.keyStore.secret",
                 "ssl.keyStore.passwd",
                 "ssl.keyStore.passwordPath",
                 "matriarch.session.secretFile")) {
             assertThat(Secrets.parseable("tickTime", "2000" + key + "=" + SECRET))
                     .doesNotContain(SECRET);
         }
+        assertThat(Secrets.parseable("tickTime", "2000 ssl.keyStore.pass: " + SECRET))
+                .doesNotContain(SECRET);
     }
 
     @Test
