@@ -36,7 +36,10 @@ enum ManagedFile {
                     .filter(entry -> !entry.key().equals(key))
                     .map(entry -> entry.text() + "\n")
                     .collect(Collectors.joining());
-            return rest + (value == null ? "" : PrivateFiles.property(key, value));
+            // An empty line ends a continuation.
+            return rest
+                    + (rest.endsWith("\\\n") ? "\n" : "")
+                    + (value == null ? "" : PrivateFiles.property(key, value));
         }
 
         @Override

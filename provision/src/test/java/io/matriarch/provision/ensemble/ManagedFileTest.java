@@ -19,6 +19,12 @@ class ManagedFileTest {
     }
 
     @Test
+    void aFinalBackslashDoesNotJoinTheNewSetting() throws IOException {
+        assertThat(ManagedFile.SETTINGS.values(ManagedFile.SETTINGS.with("initLimit=10\\\n", "tickTime", "1")))
+                .isEqualTo(Map.of("initLimit", "10", "tickTime", "1"));
+    }
+
+    @Test
     void anInvalidEscapeNamesItsLine() {
         assertThatIOException()
                 .isThrownBy(() -> ManagedFile.SETTINGS.values("tickTime=1\ndataDir=C:\\users\n"))
