@@ -95,8 +95,9 @@ public final class LeaseChecker {
     }
 
     /** Records a token that has no lease. The tokens of a resource must arrive here in the order in which they were issued. */
-    public void fenced(String resource, long token) {
-        granted(new Lease(resource, "no holder", 0, token), () -> true);
+    public synchronized void fenced(String resource, long token) {
+        long now = ++observations;
+        held(new Lease(resource, "no holder", 0, token), now, now + 1);
     }
 
     /** Returns each violation once. */
