@@ -142,6 +142,7 @@ class JobRecoveryTest extends TwoSessions {
         awaitOutcomes(job, JobRun.Outcome.LEFT, JobRun.Outcome.DONE);
         assertThat(nextRun()).isEqualTo(hour(3));
         assertThat(terms).hasSize(2).doesNotHaveDuplicates();
+        assertThat(job.abandonedRuns()).as("runs of other instances").isZero();
     }
 
     @Test
