@@ -7,9 +7,10 @@
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
+# build_root ARCHIVE [PACKAGE]
 build_root() {
     mmdebstrap --quiet --variant=minbase --dpkgopt=force-unsafe-io \
-        --include=systemd-sysv,dbus,openssh-server,sudo,iproute2,openjdk-25-jre-headless trixie "$1"
+        --include="systemd-sysv,dbus,openssh-server,sudo,iproute2,openjdk-25-jre-headless${2:+,$2}" trixie "$1"
 }
 
 # unpack TARBALL|PACKAGE DIRECTORY

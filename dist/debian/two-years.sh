@@ -15,7 +15,8 @@ here=$(cd "$(dirname "$0")" && pwd -P)
 old=$(realpath "$1") new=$(realpath "$2") base=$(realpath "${3:-$work/root.tar}")
 
 if [ "${4:-}" != isolated ]; then
-    [ -n "${3:-}" ] || build_root "$base"
+    # Debian's Java 25 does not satisfy the dependency of the old package.
+    [ -n "${3:-}" ] || build_root "$base" default-jre-headless
     unshare --net --mount "$0" "$old" "$new" "$base" isolated
     exit
 fi
