@@ -5,6 +5,7 @@ import io.matriarch.admin.connection.Network;
 import io.matriarch.admin.connection.TimeLimit;
 import io.matriarch.admin.discovery.EnsembleReport;
 import io.matriarch.admin.discovery.ServerReport;
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.admin.restart.SafeToStop;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.quorum.Member;
@@ -16,7 +17,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +29,15 @@ import org.jspecify.annotations.Nullable;
 public final class MemberChange {
     /** Servers reconnect after a change of role or leader. A missing quorum is a reason to refuse only if it lasts longer. */
     private static final long SETTLE_MILLIS = 5_000;
+
+    /** The errors after which a reconfiguration certainly has no effect. */
+    private static final Set<Code> REFUSALS = Set.of(
+            Code.BADVERSION,
+            Code.BADARGUMENTS,
+            Code.NOAUTH,
+            Code.NEWCONFIGNOQUORUM,
+            Code.RECONFIGINPROGRESS,
+            Code.RECONFIGDISABLED);
 
     private final StepRunner runner;
     private final Network network;
@@ -93,7 +107,8 @@ public final class MemberChange {
         String lines =
                 next.text().lines().filter(line -> !line.startsWith("version=")).collect(Collectors.joining(","));
         TimeLimit settling = TimeLimit.after(SETTLE_MILLIS);
-        runner.await("the reconfiguration", () -> {
+        AtomicBoolean isInDoubt = new AtomicBoolean();
+        StepRunner.Attempt attempt = () -> {
             String obstacle = query();
             if (obstacle != null || membership().version() > version) {
                 return obstacle;
@@ -107,10 +122,24 @@ public final class MemberChange {
                 return "too few of the new voters are up to date";
             }
             return runner.inSession(Objects.requireNonNull(latest.leader()).address(), network.access(), client -> {
-                client.reconfigure(null, null, lines, version, new Stat());
+                boolean wasInDoubt = isInDoubt.getAndSet(true);
+                try {
+                    client.reconfigure(null, null, lines, version, new Stat());
+                } catch (KeeperException e) {
+                    isInDoubt.set(wasInDoubt || !REFUSALS.contains(e.code()));
+                    throw e;
+                }
                 return "the servers have not reported the new members yet";
             });
-        });
+        };
+        try {
+            runner.await("the reconfiguration", attempt);
+        } catch (OperationException e) {
+            throw isInDoubt.get()
+                    ? new OperationException(Outcome.UNKNOWN, "the members may have changed: " + e.getMessage(), e)
+                    : e;
+        }
+        runner.recordChange(Outcome.DONE);
     }
 
     private static boolean keepsQuorum(EnsembleReport report, Configuration next) {

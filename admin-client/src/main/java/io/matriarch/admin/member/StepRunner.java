@@ -4,12 +4,15 @@ import io.matriarch.admin.batch.BatchClient;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.admin.connection.TimeLimit;
+import io.matriarch.admin.report.Outcome;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 import org.apache.zookeeper.KeeperException;
 import org.jspecify.annotations.Nullable;
 
-/** The deadline and the progress messages of one operation on an ensemble. */
+/** The deadline, the progress messages and the outcome of one operation on an ensemble. */
 public final class StepRunner {
     private static final long POLL_MILLIS = 250;
     private static final long NOTICE_MILLIS = 5_000;
@@ -17,6 +20,13 @@ public final class StepRunner {
 
     private final TimeLimit limit;
     private final Consumer<String> steps;
+    private final List<String> omissions = new ArrayList<>();
+
+    /** The outcome if the operation fails now. It is never DONE. */
+    private Outcome soFar = Outcome.NOT_DONE;
+
+    /** The outcome of the {@link #omissions} together. */
+    private Outcome omitted = Outcome.NOT_DONE;
 
     /** One try at a step that is safe to repeat. */
     public interface Attempt {
@@ -42,6 +52,31 @@ public final class StepRunner {
 
     public void report(String step) {
         steps.accept(step);
+    }
+
+    /** Records a step that has, or may have, changed something. It affects only the outcome of an operation that is incomplete. */
+    public void recordChange(Outcome step) {
+        soFar = soFar.andChange(step);
+    }
+
+    /** Records a requested step that is not done, or not known to be, while the operation continues. {@code why} names the remedy. */
+    public void omit(Outcome step, String why) {
+        omissions.add(why);
+        omitted = omitted.andChange(step);
+    }
+
+    public List<String> omissions() {
+        return List.copyOf(omissions);
+    }
+
+    /** Returns the outcome of an operation that has reached its end. */
+    public Outcome outcome() {
+        return omissions.isEmpty() ? Outcome.DONE : outcomeAfter(Outcome.NOT_DONE);
+    }
+
+    /** Returns the outcome of an operation that has stopped at a step with the outcome {@code failure}. */
+    public Outcome outcomeAfter(Outcome failure) {
+        return soFar.andChange(omitted).andChange(failure);
     }
 
     /** Repeats {@code attempt} until it succeeds. Reports an obstacle that lasts. */
