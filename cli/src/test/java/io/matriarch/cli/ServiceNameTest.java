@@ -81,7 +81,7 @@ class ServiceNameTest {
     @Test
     void otherCommands_skipTheServerThatIsDown() throws Exception {
         assertThat(run("shell" + NAME + " get /app").output(0)).contains("kept");
-        run("ensemble verify" + NAME).output(0);
+        assertThat(run("ensemble verify" + NAME).output(2)).contains("only 2 of 3 servers were compared");
         assertThat(run("explain" + NAME).output(0)).doesNotContain("duplicate");
     }
 

@@ -10,6 +10,10 @@ import javax.net.ssl.SSLException;
 
 /** Sends four-letter words to the client port of a Matriarch or ZooKeeper server (SURFACE-3). */
 public final class FourLetterWord {
+    /** A possible cause of a connection that a server closes at once. No server tells its client the reason. */
+    public static final String CONNECTION_LIMIT =
+            "this host may have reached its connection limit (maxClientCnxns or maxCnxns)";
+
     /** Far larger than any Matriarch response. A ZooKeeper server's response grows with its number of clients. */
     private static final int MAX_ANSWER_BYTES = 4 << 20;
 
@@ -24,7 +28,7 @@ public final class FourLetterWord {
 
     private FourLetterWord() {}
 
-    /** Thrown when the server is reachable but does not allow or support the word. */
+    /** Thrown when the server is reachable but does not allow the word, or may not support it. */
     public static final class NotAllowedException extends IOException {
         private static final long serialVersionUID = 1;
 
@@ -62,14 +66,22 @@ public final class FourLetterWord {
             connection.output().write(word.getBytes(StandardCharsets.US_ASCII));
             text = read(connection, network, server, word);
         } catch (SocketException | SSLException e) {
-            throw needsDiagnosis || network.access().isSecure() ? network.diagnosed(server, e) : e;
+            IOException failure = needsDiagnosis || network.access().isSecure() ? network.diagnosed(server, e) : e;
+            throw failure instanceof SocketException ? new IOException(unanswered(word), e) : failure;
         }
         if (text.isEmpty() || text.charAt(0) == TLS_ALERT) {
-            IOException unknown = new NotAllowedException(
-                    "the server does not support '" + word.strip() + "'; it may be an Apache ZooKeeper server");
+            IOException unknown = new NotAllowedException(unanswered(word));
             throw needsDiagnosis || !text.isEmpty() ? network.diagnosed(server, unknown) : unknown;
         }
         return text;
+    }
+
+    /** Every server supports srvr. The rest of a longer line can hold a session token, so only the word is named. */
+    private static String unanswered(String word) {
+        String name = word.substring(0, Math.min(WORD_BYTES, word.length()));
+        return "the server closed the connection without a response to '" + name + "', for an unknown reason: "
+                + (name.equals("srvr") ? "" : "it may be a ZooKeeper server that lacks this word, or ")
+                + CONNECTION_LIMIT + "; see the server's log";
     }
 
     private static String read(TimedConnection connection, Network network, Address server, String word)

@@ -7,8 +7,10 @@ import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.quorum.Member;
 import io.matriarch.core.quorum.MemberAddress;
 import io.matriarch.wire.ServerId;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -17,6 +19,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +47,14 @@ public final class EnsembleDiscovery {
     /** The addresses of a name that the last query has found to be no further server. */
     private final Set<Address> redundant = new HashSet<>();
 
+    /** The views that sessions have read during the current query, so that each server gets one session. */
+    private final Map<Address, OwnView> views = new ConcurrentHashMap<>();
+
+    /** For each pair of addresses that was tested, whether it leads to one standalone server. */
+    private final Map<List<Address>, Boolean> standalonePairs = new HashMap<>();
+
+    private final @Nullable Configuration configured;
+
     private @Nullable Configuration membership;
 
     /**
@@ -50,6 +63,13 @@ public final class EnsembleDiscovery {
      * @param servers the client addresses, each with its server id if known
      */
     public EnsembleDiscovery(Network network, Map<Address, @Nullable Long> servers) {
+        this(network, servers, null);
+    }
+
+    /** Creates a discovery that uses the membership {@code configured} if the serving servers report none, as before ZooKeeper 3.5. */
+    public EnsembleDiscovery(
+            Network network, Map<Address, @Nullable Long> servers, @Nullable Configuration configured) {
+        this.configured = configured;
         this.query = new ServerQuery(network);
         this.isSecure = network.access().isSecure();
         this.network = network;
@@ -115,23 +135,27 @@ public final class EnsembleDiscovery {
     /** Queries the ensemble. Blocks until the slowest query completes. */
     public EnsembleReport report() {
         resolveNames();
+        views.clear();
         Map<Address, @Nullable Long> known = new LinkedHashMap<>(given);
         known.putAll(discovered);
         List<ServerReport> servers = queryAll(known);
-        Configuration members = query.members(servers);
+        Configuration members = ServerQuery.members(servers);
         if (members == null && servers.stream().noneMatch(ServerReport::isStandalone)) {
             members = membership; // ZooKeeper servers provide no membership during an outage
+        }
+        if (members == null && servers.stream().anyMatch(server -> server.isServing() && !server.isStandalone())) {
+            members = configured;
         }
         for (int round = 0; members != null && round < MAX_ROUNDS; round++) {
             forgetChangedMembers(members, servers);
             identify(members, servers);
             removeSilentAliases(servers);
             servers.addAll(findOthers(members, servers));
-            Configuration newest = ServerQuery.newest(servers);
-            if (newest == null || newest.version() <= members.version()) {
+            Configuration better = betterThan(members, servers);
+            if (better == null) {
                 break;
             }
-            members = newest; // a given server was out of date
+            members = better;
         }
         if (members != null) {
             nameLast(members, servers);
@@ -146,6 +170,19 @@ public final class EnsembleDiscovery {
         }
         servers.sort(Comparator.comparing(ServerReport::sid, Comparator.nullsLast(Comparator.naturalOrder())));
         return new EnsembleReport(List.copyOf(servers), members);
+    }
+
+    /** Returns a newer membership, or the leader's if its file has other voters than that of the first server. Otherwise null. */
+    private static @Nullable Configuration betterThan(Configuration members, List<ServerReport> servers) {
+        Configuration newest = ServerQuery.newest(servers);
+        if (newest != null && newest.version() > members.version()) {
+            return newest;
+        }
+        ServerReport leader = new EnsembleReport(servers, members).leader();
+        Configuration leaders = leader == null ? null : leader.view().members();
+        return leaders != null && leaders.version() >= members.version() && !OwnView.haveSameVoters(leaders, members)
+                ? leaders
+                : null;
     }
 
     /** The addresses behind a name change while a command runs. A name that comes with a server id is that one server. */
@@ -174,15 +211,31 @@ public final class EnsembleDiscovery {
                                 && (server.sid() == null || Objects.equals(server.sid(), other.sid()))));
     }
 
-    /** A standalone server has no id. Another address of its name counts as another server only if it reports other data. */
-    private static void removeStandaloneAliases(List<ServerReport> servers) {
-        for (ServerReport server : List.copyOf(servers)) {
-            if (server.isStandalone() && servers.contains(server)) {
-                servers.removeIf(other -> sharesName(server, other)
-                        && (other.failure() != null
-                                || (other.isStandalone() && other.zxid().equals(server.zxid()))));
+    /** Keeps one report of each standalone server, and drops the silent addresses of its name. */
+    private void removeStandaloneAliases(List<ServerReport> servers) {
+        for (int i = 0; i < servers.size(); i++) {
+            ServerReport server = servers.get(i);
+            if (server.isStandalone()) {
+                servers.subList(i + 1, servers.size())
+                        .removeIf(other -> other.isStandalone() && isOneServer(server.address(), other.address()));
             }
         }
+        List<ServerReport> standalone =
+                servers.stream().filter(ServerReport::isStandalone).toList();
+        servers.removeIf(
+                other -> other.failure() != null && standalone.stream().anyMatch(server -> sharesName(server, other)));
+    }
+
+    private boolean isOneServer(Address one, Address other) {
+        List<Address> pair = List.of(one, other);
+        try {
+            if (!standalonePairs.containsKey(pair)) {
+                standalonePairs.put(pair, query.isOneStandaloneServer(one, other));
+            }
+        } catch (IOException | CannotVerifyException e) {
+            // Both addresses are reported, and the next query tests them again.
+        }
+        return standalonePairs.getOrDefault(pair, false);
     }
 
     private static boolean sharesName(ServerReport one, ServerReport other) {
@@ -202,19 +255,36 @@ public final class EnsembleDiscovery {
         });
     }
 
-    /** Queries each server on its own daemon thread, so that an unresponsive server does not delay the others. */
     private List<ServerReport> queryAll(Map<Address, @Nullable Long> addresses) {
-        List<CompletableFuture<ServerReport>> asked = new ArrayList<>();
-        addresses.forEach((address, sid) ->
-                asked.add(CompletableFuture.supplyAsync(() -> query.report(address, sid), task -> {
-                    Thread thread = new Thread(task, "matriarch-ask");
-                    thread.setDaemon(true);
-                    thread.start();
-                })));
-        List<ServerReport> servers = new ArrayList<>();
-        asked.forEach(one -> servers.add(one.join()));
+        List<ServerReport> reports =
+                inParallel(List.copyOf(addresses.keySet()), address -> query.report(address, addresses.get(address)));
+        // Sessions are transactions, so they wait until all zxids have been read.
+        List<ServerReport> servers = inParallel(reports, this::withView);
         removeDuplicates(servers);
         return servers;
+    }
+
+    private ServerReport withView(ServerReport server) {
+        if (server.standing() != null || !server.isServing() || server.isStandalone()) {
+            return server;
+        }
+        OwnView known = views.get(server.address());
+        OwnView view = known != null ? known : query.readView(server.address());
+        views.put(server.address(), view);
+        return server.withView(view);
+    }
+
+    /** Gives each server its own daemon thread, so that an unresponsive server does not delay the others. */
+    private static <T> List<ServerReport> inParallel(List<T> servers, Function<T, ServerReport> step) {
+        List<CompletableFuture<ServerReport>> running = servers.stream()
+                .map(server -> CompletableFuture.supplyAsync(
+                        () -> step.apply(server),
+                        task -> Thread.ofPlatform()
+                                .name("matriarch-ask")
+                                .daemon()
+                                .start(task)))
+                .toList();
+        return running.stream().map(CompletableFuture::join).collect(Collectors.toCollection(ArrayList::new));
     }
 
     /** Queries the responding servers again, all at once. Comparing zxids from different rounds would show a lag that does not exist. */
@@ -229,8 +299,9 @@ public final class EnsembleDiscovery {
 
     /** Keeps one report of a server that responded at several addresses. */
     private static void removeDuplicates(List<ServerReport> servers) {
-        Set<Long> seen = new HashSet<>();
-        servers.removeIf(server -> server.failure() == null && server.sid() != null && !seen.add(server.sid()));
+        for (int i = 0; i < servers.size(); i++) {
+            servers.subList(i + 1, servers.size()).removeIf(servers.get(i)::isSameServer);
+        }
     }
 
     /** Drops the discovered servers that a reconfiguration has removed or moved. */
@@ -259,7 +330,8 @@ public final class EnsembleDiscovery {
                 continue;
             }
             Member declaring = locator.declaring(server.address());
-            ServerQuery.Identity identity = declaring == null && server.isServing() ? query.identity(server) : null;
+            ServerQuery.Identity identity =
+                    declaring == null && server.isServing() ? ServerQuery.identity(server) : null;
             Member member = declaring != null ? declaring : locator.onHostOf(server.address());
             if (identity != null) {
                 servers.set(i, server.withSid(identity.sid()));
@@ -321,11 +393,11 @@ public final class EnsembleDiscovery {
     }
 
     /** Returns false if the server is standalone, has another id or belongs to another ensemble. */
-    private boolean isMember(ServerReport server, long sid, Configuration members, boolean isAssumed) {
+    private static boolean isMember(ServerReport server, long sid, Configuration members, boolean isAssumed) {
         if (server.isStandalone() || !Long.valueOf(sid).equals(server.sid())) {
             return false;
         }
-        ServerQuery.Identity identity = isAssumed ? query.identity(server) : null;
+        ServerQuery.Identity identity = isAssumed ? ServerQuery.identity(server) : null;
         return identity == null
                 || (identity.sid() == sid
                         && quorumPorts(identity.members(), sid).equals(quorumPorts(members, sid)));

@@ -2,10 +2,12 @@ package io.matriarch.admin.discovery;
 
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.Network;
+import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.keys.internal.FileLimit;
 import io.matriarch.storage.PropertiesFile;
 import io.matriarch.storage.TextFiles;
+import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.client.ErrorCode;
 import io.matriarch.wire.client.Reply;
 import io.matriarch.wire.client.Request;
@@ -21,6 +23,8 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The members of an ensemble, read from a zoo.cfg or from the znode {@code /zookeeper/config} (ELECTION-5, ZAB-14). Only the addresses are
@@ -69,6 +73,23 @@ public record EnsembleMembers(Map<Long, List<Address>> quorumAddresses, Map<Long
                 .stream()
                 .distinct()
                 .toList();
+    }
+
+    /**
+     * Returns the voters and the quorum rule in a configuration file, or null if its lines are not a valid membership.
+     *
+     * @throws CannotVerifyException if the file is unreadable
+     */
+    public static @Nullable Configuration readConfiguration(Path zooCfg) throws CannotVerifyException {
+        Properties settings = settings(zooCfg);
+        try {
+            return Configuration.parse(settings.stringPropertyNames().stream()
+                    .filter(key -> key.matches("(server|group|weight)\\.\\d+"))
+                    .map(key -> key + "=" + settings.getProperty(key).strip())
+                    .collect(Collectors.joining("\n")));
+        } catch (MalformedException e) {
+            return null;
+        }
     }
 
     private static Properties settings(Path zooCfg) throws CannotVerifyException {

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * The state of all servers of an ensemble, queried at about the same time.
  *
  * @param servers the servers, ordered by id; servers with an unknown id come last
- * @param configuration the newest membership reported by a Matriarch server, or else the one reported by a ZooKeeper server; null if no
- *     server reported one
+ * @param configuration the newest membership that a server reports, and the leader's if the servers' files have different voters; null if
+ *     it is unknown
  */
 public record EnsembleReport(
         List<ServerReport> servers, @Nullable Configuration configuration) {
@@ -180,11 +180,87 @@ public record EnsembleReport(
                 : (int) servers.stream().filter(this::isVoter).count();
     }
 
-    /** Returns the voters that are serving clients, and are therefore synchronized with the leader. */
+    /** Returns the voters that are serving clients, and are therefore synchronized with the leader. See {@link #votersAmong}. */
     public List<ServerReport> servingVoters() {
-        return servers.stream()
-                .filter(server -> server.isServing() && isVoter(server))
+        return votersAmong(servers);
+    }
+
+    /**
+     * Returns those of {@code these} whose votes can be relied on if only {@code these} run. A server that observes does not vote, whatever
+     * the membership says. A server that lists other voters needs a quorum of its own list, because it cannot finish an election without
+     * one. That is the case in a change of the membership by rolling restart.
+     */
+    public List<ServerReport> votersAmong(List<ServerReport> these) {
+        List<ServerReport> voting = these.stream()
+                .filter(server -> server.isServing() && !server.isStandalone() && server.role() != PeerState.OBSERVING)
                 .toList();
+        while (true) {
+            List<ServerReport> present = voting;
+            voting = present.stream()
+                    .filter(server -> {
+                        Configuration own = differentMembers(server);
+                        return own == null || isQuorumOf(own, present);
+                    })
+                    .toList();
+            if (voting.size() == present.size()) {
+                return voting.stream().filter(this::isVoter).toList();
+            }
+        }
+    }
+
+    /** Returns the server's own membership if it has other voters than {@link #configuration}, or else null. */
+    private @Nullable Configuration differentMembers(ServerReport server) {
+        Configuration members = configuration;
+        Configuration own = server.view().members();
+        return members == null || own == null || OwnView.haveSameVoters(own, members) ? null : own;
+    }
+
+    /** Returns how a serving member contradicts the membership, or null if it does not. The text starts with the server's name. */
+    public @Nullable String disagreement(ServerReport server) {
+        Configuration members = configuration;
+        if (members == null || !server.isServing() || server.isStandalone() || !isMember(server)) {
+            return null;
+        } else if (isVoter(server) == (server.role() == PeerState.OBSERVING)) {
+            return server.name()
+                    + (isVoter(server)
+                            ? " is a voter in the membership, but runs as an observer and does not vote"
+                            : " is an observer in the membership, but runs as a voter");
+        }
+        Configuration own = differentMembers(server);
+        if (own == null) {
+            return null;
+        }
+        return own.participants().equals(members.participants())
+                ? server.name() + " has other groups or weights than the membership"
+                : server.name() + " lists the voters " + own.participants() + ", but the membership has "
+                        + members.participants();
+    }
+
+    /** Returns why the servers are not one ensemble, or null if nothing shows that. No conclusion about their quorum is valid then. */
+    public @Nullable String whyNotOneEnsemble() {
+        List<ServerReport> responding =
+                servers.stream().filter(server -> server.failure() == null).toList();
+        if (isStandalone() && responding.size() > 1) {
+            return responding.stream()
+                            .map(server -> server.address().toString())
+                            .collect(Collectors.joining(", "))
+                    + " are separate standalone servers, which do not share their data";
+        }
+        for (int i = 0; i < responding.size(); i++) {
+            ServerReport one = responding.get(i);
+            for (ServerReport other : responding.subList(i + 1, responding.size())) {
+                String both = "the servers at " + one.address() + " and " + other.address();
+                if (one.isForeignTo(other)) {
+                    return both
+                            + (one.view().hasOtherEnsembleId(other.view())
+                                    ? " belong to different ensembles"
+                                    : " have no server line in common, so they may belong to different ensembles");
+                } else if (one.sid() != null && one.sid().equals(other.sid())) {
+                    return both + " both have the id " + one.sid();
+                }
+            }
+        }
+        return null;
     }
 
     /**
@@ -197,14 +273,19 @@ public record EnsembleReport(
         if (members == null || !isNamed) {
             return these.size() > voterCount() / 2;
         }
+        return isQuorumOf(members, these);
+    }
+
+    private static boolean isQuorumOf(Configuration members, List<ServerReport> these) {
         QuorumVerifier verifier =
                 io.matriarch.core.quorum.Membership.of(new ServerId(0), members).ofCommitted();
         return verifier.isQuorum(sid ->
                 these.stream().anyMatch(server -> Long.valueOf(sid.value()).equals(server.sid())));
     }
 
-    /** Returns the serving voters except {@code one}. */
+    /** Returns the voters that would be serving without {@code one}. */
     public List<ServerReport> servingVotersWithout(ServerReport one) {
-        return servingVoters().stream().filter(server -> !server.equals(one)).toList();
+        return votersAmong(
+                servers.stream().filter(server -> !server.equals(one)).toList());
     }
 }

@@ -4,52 +4,124 @@ import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.Credentials;
 import io.matriarch.admin.connection.FourLetterWord;
 import io.matriarch.admin.connection.Network;
+import io.matriarch.admin.connection.TimeLimit;
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.core.request.acl.SessionToken;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Requests leadership transfers. A response is a line that starts with "done: " or "refused: ". */
 public final class LeaderTransfer {
     /** The start of the response to an anonymous request from another host. */
     private static final String NOT_LOCAL = "refused: lead is taken from this machine only";
 
+    /** The start of the response of a follower that has forwarded the request, and then lost its leader. */
+    private static final String REPLY_LOST = "refused: no response from the leader";
+
     private static final int SECRET_BYTES = 16;
 
     private static final String DONE = "done: ";
     private static final String REFUSED = "refused: ";
-    private static final int SERVICE_SECONDS = 10;
+    private static final int MIN_WAIT_MILLIS = 10_000;
+    private static final int POLL_MILLIS = 10;
 
     private LeaderTransfer() {}
 
-    /** Whether the target leads now, and the server's explanation. */
-    public record Result(boolean isDone, String message) {}
+    /** The outcome of a transfer, which is done only if the target was seen leading, and its explanation. */
+    public record Result(Outcome outcome, String message) {}
 
-    /** Like {@link #request}, and then waits until {@code server} is serving again. */
-    public static Result complete(Network network, Address server, long target) throws IOException {
-        long beganNanos = System.nanoTime();
-        String answer = request(network, server, target);
-        if (answer.startsWith(REFUSED)) {
-            String reason = answer.substring(REFUSED.length());
-            return new Result(reason.equals("server " + target + " is already the leader"), reason);
-        } else if (!answer.startsWith(DONE)) {
-            throw new IOException("unexpected response: " + answer);
-        }
-        awaitService(network, server, beganNanos);
-        long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos);
-        return new Result(
-                true, answer.substring(DONE.length()) + "; " + server + " is serving after " + millis + " ms");
-    }
-
-    /** Waits until the queried server is serving again, as the new leader or as its follower. */
-    private static void awaitService(Network network, Address asked, long beganNanos) throws IOException {
-        while (!FourLetterWord.send(network, asked, "srvr").contains("\nMode: ")) {
-            if (System.nanoTime() - beganNanos > TimeUnit.SECONDS.toNanos(SERVICE_SECONDS)) {
-                throw new IOException("the server did not resume serving within " + SERVICE_SECONDS
-                        + " s of the leadership transfer");
+    /**
+     * Requests the transfer once, through the first Matriarch server that responds, and waits until the target leads.
+     *
+     * @param problems receives each server that is skipped, with the reason
+     */
+    public static Result complete(Network network, List<Address> servers, long target, Consumer<String> problems)
+            throws InterruptedException {
+        ServerQuery query = new ServerQuery(network);
+        boolean hasResponse = false;
+        for (Address server : network.serversAt(servers)) {
+            ServerReport report = query.report(server, null);
+            if (report.standing() != null || report.version().contains("matriarch")) {
+                return completeThrough(network, server, servers, target);
+            }
+            hasResponse |= report.failure() == null;
+            if (report.failure() != null) {
+                problems.accept(server + ": " + report.failure());
             }
         }
+        if (!hasResponse) {
+            return new Result(Outcome.UNKNOWN, "no server responded");
+        }
+        // The given servers may be ZooKeeper servers of a mixed ensemble.
+        List<Address> others = EnsembleDiscovery.otherMatriarchMembers(network, servers);
+        return others.isEmpty()
+                ? new Result(
+                        Outcome.NOT_DONE,
+                        "no serving Matriarch server was found, and ZooKeeper cannot transfer leadership")
+                : completeThrough(network, others.getFirst(), servers, target);
+    }
+
+    private static Result completeThrough(Network network, Address server, List<Address> servers, long target)
+            throws InterruptedException {
+        long beganNanos = System.nanoTime();
+        String answer;
+        try {
+            answer = request(network, server, target);
+        } catch (IOException e) {
+            answer = String.valueOf(e.getMessage());
+        }
+        if (answer.startsWith(REFUSED) && !answer.startsWith(REPLY_LOST)) {
+            String reason = answer.substring(REFUSED.length());
+            return new Result(Outcome.of(reason.equals("server " + target + " is already the leader")), reason);
+        }
+        // The leader responds before its successor takes over, which can still fail.
+        Long leader = awaitLeader(network, server, servers, target);
+        boolean isAccepted = answer.startsWith(DONE);
+        if (leader != null && leader == target) {
+            long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos);
+            return new Result(
+                    Outcome.DONE,
+                    (isAccepted ? answer.substring(DONE.length()) : "server " + target + " leads") + "; " + server
+                            + " is serving after " + millis + " ms");
+        }
+        String request = isAccepted
+                ? "the leader accepted the request"
+                : "the request to " + server + " may or may not have had an effect ("
+                        + answer.replaceFirst("^" + REFUSED, "") + ")";
+        return new Result(
+                isAccepted && leader != null ? Outcome.NOT_DONE : Outcome.UNKNOWN,
+                request + ", but " + (leader == null ? "no leader was confirmed" : "server " + leader + " leads")
+                        + ": see 'matriarch ensemble status'");
+    }
+
+    /** Waits until {@code asked} is serving and {@code target} leads. Returns the leader that was seen last, or null. */
+    private static @Nullable Long awaitLeader(Network network, Address asked, List<Address> servers, long target)
+            throws InterruptedException {
+        Map<Address, @Nullable Long> addresses = new LinkedHashMap<>();
+        addresses.put(asked, null);
+        servers.forEach(server -> addresses.put(server, null));
+        EnsembleDiscovery discovery = new EnsembleDiscovery(network, addresses);
+        ServerQuery query = new ServerQuery(network);
+        TimeLimit limit = TimeLimit.after(Math.max(MIN_WAIT_MILLIS, network.timeoutMillis()));
+        Long leader;
+        do {
+            ServerReport server = query.report(asked, null);
+            if (server.standing() == null && server.isServing()) {
+                // Without peer, only the leader itself shows who leads.
+                ServerReport leading = discovery.report().leader();
+                leader = leading == null ? null : leading.sid();
+            } else {
+                leader = server.isLeading() ? server.sid() : server.leader();
+            }
+        } while (!Long.valueOf(target).equals(leader) && limit.pause(POLL_MILLIS));
+        return leader;
     }
 
     /** Asks {@code server} to make {@code target} the leader. Authenticates only if the server requires it. */

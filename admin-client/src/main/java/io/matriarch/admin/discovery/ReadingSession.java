@@ -2,6 +2,7 @@ package io.matriarch.admin.discovery;
 
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.Credentials;
+import io.matriarch.admin.connection.FourLetterWord;
 import io.matriarch.admin.connection.Network;
 import io.matriarch.admin.connection.SaslLogin;
 import io.matriarch.admin.connection.TimeLimit;
@@ -96,8 +97,8 @@ public final class ReadingSession implements Closeable {
             close();
             if (e instanceof SocketTimeoutException
                     || !(network.diagnosed(server, new IOException(e)) instanceof TlsMismatchException mismatch)) {
-                throw new CannotVerifyException(
-                        server + " did not open a session (" + reason(e) + "): it is not serving clients");
+                throw new CannotVerifyException(server + " did not open a session (" + reason(e)
+                        + "): it may not be serving clients, or " + FourLetterWord.CONNECTION_LIMIT);
             }
             throw new CannotVerifyException("cannot connect to " + server + ": " + mismatch.getMessage());
         }

@@ -11,6 +11,7 @@ import io.matriarch.server.json.Json;
 import io.matriarch.server.json.JsonLine;
 import io.matriarch.server.metrics.ChildListMonitor;
 import io.matriarch.server.metrics.OverloadCount;
+import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
@@ -24,6 +25,7 @@ import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -47,6 +49,7 @@ final class ServerQuery {
         final List<Long> lagging = new ArrayList<>();
         final List<String> advisories = new ArrayList<>();
         ServerReport.@Nullable Protection protection;
+        EnsembleId ensemble = EnsembleId.NONE;
     }
 
     ServerQuery(Network network) {
@@ -79,65 +82,93 @@ final class ServerQuery {
     record Identity(long sid, Configuration members) {}
 
     /** Returns the newest membership that {@code servers} know, or null if none provides it, as before ZooKeeper 3.5. */
-    @Nullable
-    Configuration members(List<ServerReport> servers) {
+    static @Nullable Configuration members(List<ServerReport> servers) {
         Configuration newest = newest(servers);
         if (newest != null && servers.stream().anyMatch(server -> server.isServing() && server.standing() != null)) {
             return newest;
         }
         // A server that is not serving may have missed a reconfiguration.
-        for (ServerReport server : servers) {
-            Identity identity = server.isServing() ? identity(server) : null;
-            if (identity != null) {
-                return identity.members();
-            }
-        }
-        return newest;
+        return servers.stream()
+                .filter(ServerReport::isServing)
+                .map(server -> server.view().members())
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(newest);
     }
 
     /** Returns the newest membership in the responses to {@code peer}, or null. */
     static @Nullable Configuration newest(List<ServerReport> servers) {
         return servers.stream()
-                .map(ServerQuery::reportedMembers)
+                .filter(server -> server.standing() != null)
+                .map(server -> server.view().members())
                 .filter(Objects::nonNull)
                 .max(Comparator.comparingLong(Configuration::version))
                 .orElse(null);
     }
 
-    private static @Nullable Configuration reportedMembers(ServerReport server) {
-        PeerAnswer standing = server.standing();
+    private static @Nullable Configuration parseMembers(String text) {
         try {
-            return standing == null ? null : Configuration.parse(standing.config());
+            return Configuration.parse(text);
         } catch (MalformedException e) {
             return null; // the server runs another release
         }
     }
 
-    /** Returns the identity of a server, or null if it is not available. Opens a session if the server does not support {@code peer}. */
-    @Nullable
-    Identity identity(ServerReport server) {
-        Configuration reported = reportedMembers(server);
-        if (reported != null) {
-            return new Identity(Objects.requireNonNull(server.sid()), reported);
-        } else if (!server.isServing() || server.isStandalone()) {
+    /** Returns the identity of a server, or null if its view does not have it. */
+    static @Nullable Identity identity(ServerReport server) {
+        Configuration members = server.view().members();
+        if (members == null) {
             return null;
+        } else if (server.standing() != null) {
+            return new Identity(Objects.requireNonNull(server.sid()), members);
         }
-        try (ReadingSession session = ReadingSession.open(server.address(), network)) {
+        // Compat: the highest byte of a session id is the lowest byte of the id of the server that created it.
+        long lowByte = server.view().sessionId() >>> 56;
+        List<Long> matches = members.members().keySet().stream()
+                .map(ServerId::value)
+                .filter(sid -> (sid & 0xff) == lowByte)
+                .toList();
+        return new Identity(matches.size() == 1 ? matches.get(0) : lowByte, members);
+    }
+
+    /** Reads the view of a serving member that does not support {@code peer}, through a session. */
+    OwnView readView(Address address) {
+        long sessionId = 0;
+        Configuration members = null;
+        try (ReadingSession session = ReadingSession.open(address, network)) {
+            sessionId = session.id();
             Reply reply = session.call(new Request.GetData(DataTree.CONFIG, false));
-            if (!(reply.body() instanceof Response.Data data) || data.data() == null) {
-                return null;
+            if (reply.body() instanceof Response.Data data && data.data() != null) {
+                members = parseMembers(data.data().asUtf8());
             }
-            Configuration members = Configuration.parse(data.data().asUtf8());
-            // Compat: the highest byte of a session id is the lowest byte of the id of the server that created it.
-            long lowByte = session.id() >>> 56;
-            List<Long> matches = members.members().keySet().stream()
-                    .map(ServerId::value)
-                    .filter(sid -> (sid & 0xff) == lowByte)
-                    .toList();
-            return new Identity(matches.size() == 1 ? matches.get(0) : lowByte, members);
-        } catch (CannotVerifyException | MalformedException e) {
-            return null;
+        } catch (CannotVerifyException e) {
+            // The membership stays unknown.
         }
+        return new OwnView(EnsembleId.NONE, members, sessionId);
+    }
+
+    /**
+     * Returns whether two addresses lead to one standalone server. Such a server has no id, and separate servers can have equal zxids. So
+     * this method opens a session at one address, and checks that the transaction appears at the other.
+     */
+    boolean isOneStandaloneServer(Address one, Address other) throws IOException, CannotVerifyException {
+        long first = lastZxid(one);
+        long before = lastZxid(other);
+        if (before < first || lastZxid(one) < before) {
+            return false;
+        }
+        ReadingSession.open(one, network).close();
+        long after = lastZxid(other);
+        return before < after && after <= lastZxid(one);
+    }
+
+    private long lastZxid(Address address) throws IOException {
+        return zxid(lines(FourLetterWord.send(network, address, "srvr"), ": ").getOrDefault("Zxid", ""))
+                .value();
+    }
+
+    private static EnsembleId ensembleId(String hex) {
+        return hex.matches("\\p{XDigit}{1,16}") ? new EnsembleId(Long.parseUnsignedLong(hex, 16)) : EnsembleId.NONE;
     }
 
     /** Returns null if the server does not support {@code peer}. Fills {@code details} in either case. */
@@ -166,6 +197,7 @@ final class ServerQuery {
             details.protection = secrets.isEmpty()
                     ? null
                     : new ServerReport.Protection(fields.path("isolation").asBoolean(false), secrets);
+            details.ensemble = ensembleId(fields.path("ensembleId").asString(""));
             PeerAnswer standing = JsonLine.read(fields, PeerAnswer.class);
             for (String name : List.of("znodes", "treeHeapBytes", "treeLimitBytes")) {
                 details.sizes.put(name, fields.path(name).asString(""));
@@ -246,11 +278,17 @@ final class ServerQuery {
                 List.copyOf(details.overload),
                 List.copyOf(details.lagging),
                 List.copyOf(details.advisories),
-                details.protection);
+                details.protection,
+                new OwnView(details.ensemble, parseMembers(standing.config()), 0));
     }
 
     private ServerReport querySrvr(Address address, @Nullable Long sid, Details details) throws IOException {
-        Map<String, String> srvrFields = lines(FourLetterWord.send(network, address, "srvr"), ": ");
+        String response = FourLetterWord.send(network, address, "srvr");
+        if (!response.toLowerCase(Locale.ROOT).contains("zookeeper")) {
+            throw new IOException(
+                    "the response to 'srvr' is not that of a Matriarch or ZooKeeper server: check the port");
+        }
+        Map<String, String> srvrFields = lines(response, ": ");
         Map<String, String> more = queryFields(address, "mntr", "\t");
         Map<String, String> conf = sid == null ? queryFields(address, "conf", "=") : Map.of();
         if (details.warnings.isEmpty()) {
@@ -283,7 +321,8 @@ final class ServerQuery {
                 List.copyOf(details.overload),
                 List.copyOf(details.lagging),
                 List.copyOf(details.advisories),
-                details.protection);
+                details.protection,
+                OwnView.UNKNOWN);
     }
 
     private static @Nullable TreeUsage tree(Map<String, String> sizes) {

@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param lagging the IDs of the servers that are at least half a tick behind, if this is a Matriarch leader
  * @param advisories risks of the configuration; unlike warnings, they do not make an ensemble unhealthy
  * @param protection the settings that protect applications from each other, or null if they are not reported
+ * @param view the ensemble according to this server
  */
 public record ServerReport(
         Address address,
@@ -53,7 +54,8 @@ public record ServerReport(
         List<OverloadCount> overload,
         List<Long> lagging,
         List<String> advisories,
-        @Nullable Protection protection) {
+        @Nullable Protection protection,
+        OwnView view) {
     /** Orders servers by their votes. The greatest server wins an election in which all of them vote (ELECTION-3.3). */
     public static final Comparator<ServerReport> BY_VOTE = Comparator.comparingLong(ServerReport::epoch)
             .thenComparing(ServerReport::zxid)
@@ -103,7 +105,8 @@ public record ServerReport(
                 List.of(),
                 List.of(),
                 List.of(),
-                null);
+                null,
+                OwnView.UNKNOWN);
     }
 
     static ServerReport unreachable(Address address, @Nullable Long sid, String failure) {
@@ -115,6 +118,15 @@ public record ServerReport(
     }
 
     ServerReport identified(Address at, @Nullable Long known) {
+        return copy(at, known, view);
+    }
+
+    /** Returns this report with another view. */
+    public ServerReport withView(OwnView known) {
+        return copy(address, sid, known);
+    }
+
+    private ServerReport copy(Address at, @Nullable Long known, OwnView own) {
         return new ServerReport(
                 at,
                 known,
@@ -135,7 +147,31 @@ public record ServerReport(
                 overload,
                 lagging,
                 advisories,
-                protection);
+                protection,
+                own);
+    }
+
+    /**
+     * Returns whether the two servers serve different ensembles. Server lines are weaker evidence than ensemble IDs, because they can
+     * name proxies, so they decide only for servers that do not support {@code peer}.
+     */
+    boolean isForeignTo(ServerReport other) {
+        return isServing
+                && other.isServing
+                && (view.hasOtherEnsembleId(other.view)
+                        || ((standing == null || other.standing == null) && view.sharesNoMember(other.view)));
+    }
+
+    /** Returns whether both reports come from one server, which has responded at two addresses. */
+    boolean isSameServer(ServerReport other) {
+        PeerAnswer own = standing;
+        PeerAnswer theirs = other.standing;
+        return failure == null
+                && other.failure == null
+                && sid != null
+                && sid.equals(other.sid)
+                && !isForeignTo(other)
+                && (own == null || theirs == null || own.startedMicros() == theirs.startedMicros());
     }
 
     public boolean isLeading() {

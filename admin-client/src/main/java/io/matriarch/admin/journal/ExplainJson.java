@@ -1,5 +1,6 @@
 package io.matriarch.admin.journal;
 
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.server.json.Json;
 import tools.jackson.databind.node.ArrayNode;
@@ -13,6 +14,11 @@ public final class ExplainJson {
 
     public String of(Election election) {
         return text(node(election));
+    }
+
+    /** Formats an election together with the outcome of the command that prints it. */
+    public String of(Election election, Outcome outcome) {
+        return text(node(election).put(Outcome.FIELD, outcome.id()));
     }
 
     ObjectNode node(Election election) {
@@ -46,11 +52,20 @@ public final class ExplainJson {
 
     /** Formats a note about a journal, or about a server that returned none. */
     public String note(String source, String text) {
-        return text(Json.MAPPER
+        return text(noteNode(source, text));
+    }
+
+    /** Formats the last note of a command that has nothing else to print. */
+    public String note(String source, String text, Outcome outcome) {
+        return text(noteNode(source, text).put(Outcome.FIELD, outcome.id()));
+    }
+
+    private static ObjectNode noteNode(String source, String text) {
+        return Json.MAPPER
                 .createObjectNode()
                 .put("kind", "note")
                 .put("source", source)
-                .put("text", text));
+                .put("text", text);
     }
 
     private static void why(ObjectNode root, Election election) {

@@ -117,7 +117,7 @@ final class ControlSession {
         warnings.add(warning);
     }
 
-    ControlResult result(ControlResult.Outcome outcome, String message) {
+    ControlResult result(ControlResult.RequestOutcome outcome, String message) {
         return new ControlResult(outcome, message, List.copyOf(warnings), leader);
     }
 }

@@ -1,6 +1,6 @@
 package io.matriarch.admin.leader;
 
-import io.matriarch.admin.leader.ControlResult.Outcome;
+import io.matriarch.admin.leader.ControlResult.RequestOutcome;
 import io.matriarch.admin.leader.RequestZnode.Stage;
 import io.matriarch.candidate.JobRun;
 import io.matriarch.candidate.internal.znode.JobControl;
@@ -61,7 +61,7 @@ final class JobRequests {
                     String ended =
                             run.outcome() == JobRun.Outcome.RUNNING ? "" : " Outcome: " + history.outcome(run) + ".";
                     return session.result(
-                            Outcome.DONE,
+                            RequestOutcome.DONE,
                             "A manual run of " + job.path() + " started in " + run.instanceName() + "." + ended);
                 }
             }
@@ -119,13 +119,13 @@ final class JobRequests {
             if (!session.retrying(() -> reaches(ops, isPausing))) {
                 throw RequestRefusedException.leaderChanged();
             }
-            return session.result(Outcome.DONE, "The job at " + job.path() + state);
+            return session.result(RequestOutcome.DONE, "The job at " + job.path() + state);
         } catch (KeeperException e) {
             if (!ControlSession.isReplyLost(e)) {
                 throw KeeperException.create(e.code(), pausedPath());
             }
             return session.result(
-                    Outcome.UNKNOWN, "The connection was lost, so the job may or may not be paused. Try again.");
+                    RequestOutcome.UNKNOWN, "The connection was lost, so the job may or may not be paused. Try again.");
         }
     }
 

@@ -54,7 +54,7 @@ public record LeaderControl(ZooKeeper client, String path, long timeoutMillis, P
             session.sync();
             return operation.run(session, session.read());
         } catch (RequestRefusedException e) {
-            return session.result(ControlResult.Outcome.REFUSED, String.valueOf(e.getMessage()));
+            return session.result(ControlResult.RequestOutcome.REFUSED, String.valueOf(e.getMessage()));
         } finally {
             progress.clear();
         }

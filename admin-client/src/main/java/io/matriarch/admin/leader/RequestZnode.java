@@ -1,6 +1,6 @@
 package io.matriarch.admin.leader;
 
-import io.matriarch.admin.leader.ControlResult.Outcome;
+import io.matriarch.admin.leader.ControlResult.RequestOutcome;
 import io.matriarch.candidate.internal.znode.ResultCodes;
 import io.matriarch.wire.ZnodePath;
 import java.util.ArrayList;
@@ -54,7 +54,7 @@ final class RequestZnode {
             return observer.follow(isAcknowledged ? Stage.STORED : recover(before));
         } catch (KeeperException e) {
             return session.result(
-                    Outcome.UNKNOWN,
+                    RequestOutcome.UNKNOWN,
                     "Cannot follow or withdraw the request " + path + ": " + ResultCodes.text(e.code())
                             + ". It ends with this session, but the leader may have accepted it. Check before you try again.");
         }
@@ -139,15 +139,15 @@ final class RequestZnode {
     /** The result of a request whose effect was not seen in time. {@code detail} describes the leader's state. */
     ControlResult unfinished(Stage stage, String detail) {
         return switch (stage) {
-            case ACCEPTED -> session.result(Outcome.ACCEPTED, "The request was accepted. " + detail);
+            case ACCEPTED -> session.result(RequestOutcome.ACCEPTED, "The request was accepted. " + detail);
             case WITHDRAWN ->
                 session.result(
-                        Outcome.WITHDRAWN,
+                        RequestOutcome.WITHDRAWN,
                         "Nothing happened: the request was not accepted within " + session.timeoutText()
                                 + ", and was withdrawn. " + detail);
             case STORED, UNCERTAIN ->
                 session.result(
-                        Outcome.UNKNOWN,
+                        RequestOutcome.UNKNOWN,
                         "A reply was lost, so the leader may or may not have accepted the request. Check before you try again.");
         };
     }

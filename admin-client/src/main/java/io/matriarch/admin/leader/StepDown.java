@@ -1,6 +1,6 @@
 package io.matriarch.admin.leader;
 
-import io.matriarch.admin.leader.ControlResult.Outcome;
+import io.matriarch.admin.leader.ControlResult.RequestOutcome;
 import io.matriarch.admin.leader.RequestZnode.Stage;
 import io.matriarch.candidate.internal.znode.HandoverRequest;
 import io.matriarch.candidate.internal.znode.ProcessIdentity;
@@ -37,7 +37,7 @@ final class StepDown {
         }
         String successor = to == null ? null : resolve(to);
         if (leader.name().equals(successor)) {
-            return session.result(Outcome.DONE, "The leader is already " + leader.label() + ".");
+            return session.result(RequestOutcome.DONE, "The leader is already " + leader.label() + ".");
         }
         checkSuccessor(successor);
         HandoverRequest handover = new HandoverRequest(
@@ -147,9 +147,11 @@ final class StepDown {
             } else if (first != null && hasTakenOver(first, now)) {
                 return succeeded(first, successor);
             } else if (!session.awaitPoll("Waiting for the successor to take over.")) {
+                // A leader that has died never accepted the request.
+                boolean isAccepted = stage == Stage.ACCEPTED;
                 return session.result(
-                        Outcome.ACCEPTED,
-                        "The leader stepped down, but "
+                        isAccepted ? RequestOutcome.ACCEPTED : RequestOutcome.UNKNOWN,
+                        (isAccepted ? "The leader stepped down, but " : "The leader has left the election, but ")
                                 + (first == null
                                         ? "no candidate is left."
                                         : first.label() + " has not confirmed that it leads."));
@@ -177,13 +179,14 @@ final class StepDown {
                 && !before.queue().names().contains(first.name());
         if (isBack) {
             return session.result(
-                    Outcome.OTHER_LEADER, "The leader, " + leader.label() + ", stepped down but was elected again.");
+                    RequestOutcome.OTHER_LEADER,
+                    "The leader, " + leader.label() + ", stepped down but was elected again.");
         }
         String moved = "The leadership moved from " + leader.label() + " to " + first.label();
         return successor == null || successor.equals(first.name())
-                ? session.result(Outcome.DONE, moved + ".")
+                ? session.result(RequestOutcome.DONE, moved + ".")
                 : session.result(
-                        Outcome.OTHER_LEADER,
+                        RequestOutcome.OTHER_LEADER,
                         moved + ", not to " + before.queue().labelOf(successor) + ".");
     }
 }

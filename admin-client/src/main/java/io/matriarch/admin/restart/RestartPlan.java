@@ -44,6 +44,10 @@ public record RestartPlan(List<Long> order) {
 
     /** Returns the conditions that prevent a rolling restart from starting. */
     public static List<String> obstacles(EnsembleReport ensemble) {
+        String separate = ensemble.whyNotOneEnsemble();
+        if (separate != null) {
+            return List.of(separate);
+        }
         List<String> absent = new ArrayList<>();
         for (ServerReport server : members(ensemble)) {
             if (server.failure() != null) {
@@ -57,6 +61,8 @@ public record RestartPlan(List<Long> order) {
         absent.addAll(ensemble.describeUnqueried());
         if (ensemble.leader() == null) {
             absent.add(ensemble.isLedByAnother() ? "the leader was not reached" : "there is no leader");
+        } else if (ensemble.configuration() == null) {
+            absent.add(SafeToStop.UNKNOWN_MEMBERS);
         }
         return absent;
     }

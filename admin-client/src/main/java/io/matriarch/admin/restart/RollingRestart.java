@@ -2,8 +2,10 @@ package io.matriarch.admin.restart;
 
 import io.matriarch.admin.discovery.EnsembleReport;
 import io.matriarch.admin.discovery.ServerReport;
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.server.client.PeerAnswer;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -20,6 +22,12 @@ public final class RollingRestart {
     private static final String DONE = "done: ";
 
     private static final String REFUSED = "refused: ";
+
+    /**
+     * Compat: a server's first session ID is its start time in milliseconds, shifted left by 16 bits, and later IDs count up. This step
+     * equals 64 ms, less than any restart takes, or four million sessions.
+     */
+    private static final long RESTART_SESSION_ID_STEP = 64L << 16;
 
     private final Operations operations;
     private final Consumer<String> steps;
@@ -49,45 +57,80 @@ public final class RollingRestart {
         this.steps = steps;
     }
 
-    /** Executes the plan. Returns false if the restart was aborted. */
-    public boolean run(RestartPlan plan) throws IOException, InterruptedException {
+    /** Executes the plan. The last step states the outcome, which is unknown if a restart could not be confirmed. */
+    public Outcome run(RestartPlan plan) throws IOException, InterruptedException {
+        List<Long> unconfirmed = new ArrayList<>();
+        int count = 0;
         for (long sid : plan.order()) {
-            if (!restart(sid)) {
-                steps.accept("aborted: no more servers will be restarted");
-                return false;
+            Outcome step = attempt(sid);
+            if (step == Outcome.UNKNOWN) {
+                unconfirmed.add(sid);
+            } else if (step != Outcome.DONE) {
+                return finish(
+                        count == 0 ? step : Outcome.PARTLY_DONE,
+                        "aborted at server " + sid + ", after " + count + " of "
+                                + plan.order().size() + " servers; no more servers will be restarted");
             }
+            count++;
         }
-        steps.accept("done: " + plan.order().size() + " servers were restarted");
-        return true;
+        return unconfirmed.isEmpty()
+                ? finish(Outcome.DONE, count + " servers were restarted")
+                : finish(
+                        Outcome.UNKNOWN,
+                        "each restart command succeeded and all servers are serving, but the restart of the servers "
+                                + unconfirmed + " is not confirmed, because they opened no session");
     }
 
-    /** Restarts one server when that is safe. Returns false if it was not restarted, or has not rejoined. */
+    private Outcome finish(Outcome outcome, String text) {
+        steps.accept(outcome.words() + ": " + text);
+        return outcome;
+    }
+
+    /** Restarts one server when that is safe. Returns false unless it was restarted and has rejoined. */
     public boolean restart(long sid) throws IOException, InterruptedException {
-        EnsembleReport before = operations.query();
-        if (before.server(sid) != null && !isSafe(before, sid)) {
-            steps.accept("waiting until server " + sid + " is safe to stop: "
-                    + SafeToStop.of(before, Objects.requireNonNull(before.server(sid)))
-                            .reason());
-            before = Objects.requireNonNullElse(operations.poll(report -> isSafe(report, sid)), before);
+        return attempt(sid) == Outcome.DONE;
+    }
+
+    /** Partly done means that the command has run, and unknown that the server is serving but may be the same process. */
+    private Outcome attempt(long sid) throws IOException, InterruptedException {
+        EnsembleReport before = awaitSafe(sid);
+        if (before != null && Objects.requireNonNull(before.server(sid)).isLeading()) {
+            handOver(before, Objects.requireNonNull(before.server(sid)));
+            // A transfer takes time, and can leave the ensemble without a leader or a voter.
+            before = awaitSafe(sid);
         }
-        ServerReport server = before.server(sid);
-        if (server == null || !isSafe(before, sid)) {
-            steps.accept("server " + sid + " is not safe to stop: "
-                    + (server == null
-                            ? "it was not found"
-                            : SafeToStop.of(before, server).reason()));
-            return false;
+        if (before == null) {
+            return Outcome.NOT_DONE;
         }
-        if (server.isLeading()) {
-            server = Objects.requireNonNullElse(handOver(before, server).server(sid), server);
-        }
+        ServerReport server = Objects.requireNonNull(before.server(sid));
         steps.accept("restarting server " + sid + " at " + server.address());
         int exit = operations.restart(server);
         if (exit != 0) {
             steps.accept("the restart of server " + sid + " failed with exit status " + exit);
-            return false;
+            return Outcome.PARTLY_DONE;
         }
-        return isBack(server);
+        return awaitReturn(server);
+    }
+
+    /** Returns a current report in which the server is safe to stop, or null after the deadline. */
+    private @Nullable EnsembleReport awaitSafe(long sid) throws InterruptedException {
+        EnsembleReport now = operations.query();
+        if (now.server(sid) != null && !isSafe(now, sid)) {
+            steps.accept("waiting until server " + sid + " is safe to stop: " + reason(now, sid));
+            now = Objects.requireNonNullElse(operations.poll(report -> isSafe(report, sid)), now);
+        }
+        if (isSafe(now, sid)) {
+            return now;
+        }
+        steps.accept("server " + sid + " is not safe to stop: " + reason(now, sid));
+        return null;
+    }
+
+    private static String reason(EnsembleReport report, long sid) {
+        ServerReport server = report.server(sid);
+        return server == null
+                ? "it was not found"
+                : SafeToStop.of(report, server).reason();
     }
 
     private static boolean isSafe(EnsembleReport report, long sid) {
@@ -100,8 +143,7 @@ public final class RollingRestart {
      * that it does not yet know as a member. It is safe to continue if all are refused, because a Matriarch leader transfers leadership
      * when it shuts down.
      */
-    private EnsembleReport handOver(EnsembleReport before, ServerReport leader)
-            throws IOException, InterruptedException {
+    private void handOver(EnsembleReport before, ServerReport leader) throws IOException, InterruptedException {
         List<ServerReport> successors = before.servingVotersWithout(leader).stream()
                 .filter(server -> server.standing() != null)
                 .sorted(Comparator.comparing(ServerReport::zxid)
@@ -112,46 +154,50 @@ public final class RollingRestart {
             steps.accept(leader.name()
                     + " cannot transfer leadership, which requires two Matriarch servers: clients will wait"
                     + " for an election");
-            return before;
+            return;
         }
         for (ServerReport next : successors) {
             String answer = operations.handOver(leader, next);
             steps.accept(leader.name() + " was asked to transfer leadership: " + answer);
             if (answer.startsWith(DONE)) {
-                return Objects.requireNonNullElse(awaitTransfer(leader), before);
+                awaitTransfer(leader);
+                return;
             } else if (!answer.startsWith(REFUSED)) {
-                return before;
+                return;
             }
         }
-        return before;
     }
 
-    private @Nullable EnsembleReport awaitTransfer(ServerReport leader) throws InterruptedException {
-        return operations.poll(report -> report.leader() != null
+    private void awaitTransfer(ServerReport leader) throws InterruptedException {
+        EnsembleReport _ = operations.poll(report -> report.leader() != null
                 && !Objects.equals(report.leader().sid(), leader.sid())
                 && isSafe(report, Objects.requireNonNull(leader.sid())));
     }
 
-    private boolean isBack(ServerReport before) throws InterruptedException {
+    private Outcome awaitReturn(ServerReport before) throws InterruptedException {
         long sid = Objects.requireNonNull(before.sid());
         EnsembleReport after = operations.poll(report -> isBackIn(report, before));
         if (after == null) {
             steps.accept("server " + sid + " did not rejoin: it or another server does not respond");
-            return false;
+            return Outcome.PARTLY_DONE;
         } else if (isBackIn(after, before)) {
             ServerReport server = Objects.requireNonNull(after.server(sid));
             steps.accept(
                     "server " + sid + " is serving again in epoch " + server.epoch() + " at zxid " + server.zxid());
-            return true;
+            String disagreement = after.disagreement(server);
+            if (disagreement != null) {
+                steps.accept(disagreement);
+            }
+            return restartOf(before, server);
         }
         ServerReport server = after.server(sid);
         String why = server == null || server.failure() != null
                 ? "it does not respond"
-                : isSameProcess(server, before)
+                : restartOf(before, server) == Outcome.NOT_DONE
                         ? "it was not restarted: the same process is still running"
                         : server.isServing() ? "it lags behind the leader" : "it is not serving clients";
         steps.accept("server " + sid + " did not rejoin: " + why);
-        return false;
+        return Outcome.PARTLY_DONE;
     }
 
     private static boolean isBackIn(EnsembleReport report, ServerReport before) {
@@ -160,14 +206,27 @@ public final class RollingRestart {
         return server != null
                 && leader != null
                 && server.isServing()
-                && !isSameProcess(server, before)
+                && restartOf(before, server) != Outcome.NOT_DONE
                 && SafeToStop.lag(leader, server) <= SafeToStop.MAX_LAG;
     }
 
-    /** ZooKeeper servers do not report their start time. For them, a successful restart command is trusted. */
-    private static boolean isSameProcess(ServerReport server, ServerReport before) {
+    /** Checks that {@code server} is another process than {@code before}. ZooKeeper shows its start time only in session IDs. */
+    private static Outcome restartOf(ServerReport before, ServerReport server) {
         PeerAnswer now = server.standing();
         PeerAnswer then = before.standing();
-        return now != null && then != null && now.startedMicros() == then.startedMicros();
+        if (now != null && then != null) {
+            return Outcome.of(now.startedMicros() != then.startedMicros());
+        } else if (before.failure() != null
+                || !before.isServing()
+                || !before.version().equals(server.version())) {
+            return Outcome.DONE;
+        }
+        long earlier = before.view().sessionId();
+        long later = server.view().sessionId();
+        if (earlier == 0 || later == 0) {
+            // Only a restart changes the whitelist.
+            return now != null || then != null ? Outcome.DONE : Outcome.UNKNOWN;
+        }
+        return Outcome.of(later < earlier || later - earlier >= RESTART_SESSION_ID_STEP);
     }
 }

@@ -3,43 +3,89 @@ package io.matriarch.admin.restart;
 import io.matriarch.admin.discovery.CannotVerifyException;
 import io.matriarch.admin.discovery.EnsembleReport;
 import io.matriarch.admin.discovery.ServerReport;
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.server.metrics.OverloadCount;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.election.PeerState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The result of checking whether a server can be stopped without an outage.
  *
- * @param isSafe whether the other servers can keep serving
+ * @param outcome done if the other servers can keep serving
  * @param reason the explanation for the user
  */
-public record SafeToStop(boolean isSafe, String reason) {
+public record SafeToStop(Outcome outcome, String reason) {
     /** The maximum lag, in transactions, of a follower that counts as caught up. It allows for transactions in flight. */
     public static final long MAX_LAG = 1000;
 
+    /** The explanation for an ensemble whose servers are serving, but have not reported their membership. */
+    public static final String UNKNOWN_MEMBERS = "no server reported the membership, so there may be further voters:"
+            + " use --config, or credentials that may read /zookeeper/config";
+
+    /** Returns whether the stop was shown to be safe. */
+    public boolean isSafe() {
+        return outcome == Outcome.DONE;
+    }
+
     /** Checks whether {@code server} is safe to stop. */
     public static SafeToStop of(EnsembleReport ensemble, ServerReport server) {
+        String doubt = whyUnknown(ensemble);
         ServerReport leader = ensemble.leader();
-        if (leader != null && !ensemble.isMember(server)) {
-            return new SafeToStop(true, server.name() + " is not a member: stopping it affects only its own clients");
-        } else if (leader == null && ensemble.isLedByAnother()) {
-            return new SafeToStop(false, "the leader was not reached, so the lag of the other servers is unknown");
+        if (doubt != null) {
+            return new SafeToStop(Outcome.UNKNOWN, doubt);
         } else if (leader == null) {
-            return new SafeToStop(false, "there is no leader: stopping a server now could prevent an election");
-        } else if (!ensemble.isVoter(server)) {
-            return new SafeToStop(true, server.name() + " is an observer: stopping it affects only its own clients");
+            return new SafeToStop(
+                    Outcome.NOT_DONE, "there is no leader: stopping a server now could prevent an election");
         }
         List<ServerReport> left = ensemble.servingVotersWithout(server);
-        if (!ensemble.isQuorum(left)) {
+        // A server that is no voter here can still be one in the files of other servers.
+        if (!ensemble.isVoter(server) && left.equals(ensemble.servingVoters())) {
             return new SafeToStop(
-                    false,
+                    Outcome.DONE,
+                    server.name() + (ensemble.isMember(server) ? " is an observer" : " is not a member")
+                            + ": stopping it affects only its own clients");
+        }
+        Configuration members = ensemble.configuration();
+        if (members == null) {
+            return new SafeToStop(Outcome.UNKNOWN, UNKNOWN_MEMBERS);
+        } else if (members.groups() != null && left.stream().anyMatch(one -> one.sid() == null)) {
+            return new SafeToStop(
+                    Outcome.UNKNOWN, "the weight of a server that does not report its id is unknown: use --config");
+        } else if (!ensemble.isQuorum(left)) {
+            boolean isUnknown = ensemble.unqueriedCount() > 0 && ensemble.couldBeQuorum(left, false);
+            return new SafeToStop(
+                    isUnknown ? Outcome.UNKNOWN : Outcome.NOT_DONE,
                     "without " + server.name() + ", " + left.size() + " of " + ensemble.voterCount()
-                            + " voters would remain, which is not a quorum: " + missing(ensemble, server));
+                            + (isUnknown ? " voters are known to remain" : " voters would remain")
+                            + ", which is not a quorum: " + missing(ensemble, server, left));
         }
         return judgeLag(ensemble, server, leader, left);
+    }
+
+    /** Returns why the report allows no conclusion about any server, or null. */
+    private static @Nullable String whyUnknown(EnsembleReport ensemble) {
+        String separate = ensemble.whyNotOneEnsemble();
+        ServerReport leader = ensemble.leader();
+        if (separate != null) {
+            return separate;
+        } else if (leader == null) {
+            return ensemble.isLedByAnother()
+                    ? "the leader was not reached, so the lag of the other servers is unknown"
+                    : null;
+        }
+        // Only peer reports the current epoch. The zxid in srvr can be from an earlier one.
+        boolean isContested = ensemble.servers().stream()
+                .anyMatch(other -> !other.equals(leader)
+                        && (other.isLeading()
+                                || (leader.standing() != null
+                                        && other.leader() != null
+                                        && other.epoch() > leader.epoch())));
+        return isContested ? "the servers do not agree that " + leader.name() + " leads" : null;
     }
 
     private static SafeToStop judgeLag(
@@ -48,29 +94,38 @@ public record SafeToStop(boolean isSafe, String reason) {
                 left.stream().filter(one -> lag(leader, one) <= MAX_LAG).toList();
         if (!ensemble.isQuorum(close)) {
             return new SafeToStop(
-                    false, "too many other voters lag behind the leader by more than " + MAX_LAG + " transactions");
+                    Outcome.NOT_DONE,
+                    "too many other voters lag behind the leader by more than " + MAX_LAG + " transactions");
         }
         if (!ensemble.isQuorum(close.stream()
                 .filter(one -> one.sid() == null || !leader.lagging().contains(one.sid()))
                 .toList())) {
-            return new SafeToStop(false, "too many other voters lag behind the leader by more than half a tick");
+            return new SafeToStop(
+                    Outcome.NOT_DONE, "too many other voters lag behind the leader by more than half a tick");
         }
         if (server.failure() != null) {
             return new SafeToStop(
-                    true, server.name() + " does not respond, and the other servers have a quorum" + " without it");
+                    Outcome.DONE,
+                    server.name() + " does not respond, and the other servers have a quorum" + " without it");
         }
         String rest = left.size() + " of " + ensemble.voterCount() + " voters remain";
         String advice = server.standing() == null
                 ? ": clients may wait for an election; "
                 : ": transfer leadership first, or clients will wait for an election; ";
-        return new SafeToStop(true, server.equals(leader) ? server.name() + " is the leader" + advice + rest : rest);
+        return new SafeToStop(
+                Outcome.DONE, server.equals(leader) ? server.name() + " is the leader" + advice + rest : rest);
     }
 
-    private static String missing(EnsembleReport ensemble, ServerReport server) {
+    private static String missing(EnsembleReport ensemble, ServerReport server, List<ServerReport> left) {
         List<String> absent = new ArrayList<>(ensemble.servers().stream()
                 .filter(one -> !one.equals(server) && ensemble.isVoter(one) && !one.isServing())
                 .map(one -> one.name() + (one.failure() == null ? " is " + activityOf(one) : " does not respond"))
                 .toList());
+        ensemble.servers().stream()
+                .filter(one -> !one.equals(server) && ensemble.isVoter(one) && !left.contains(one))
+                .map(ensemble::disagreement)
+                .filter(Objects::nonNull)
+                .forEach(absent::add);
         absent.addAll(ensemble.describeUnqueried());
         return absent.isEmpty() ? "the ensemble has too few voters" : String.join(", ", absent);
     }
@@ -104,7 +159,12 @@ public record SafeToStop(boolean isSafe, String reason) {
         if (ensemble.isUnreachable()) {
             throw new CannotVerifyException("no server responded: " + ensemble.describeFailures());
         } else if (ensemble.isStandalone()) {
-            return new SafeToStop(false, "it is a standalone server, so its clients have no other server to use");
+            return new SafeToStop(
+                    Outcome.NOT_DONE, "it is a standalone server, so its clients have no other server to use");
+        }
+        String separate = ensemble.whyNotOneEnsemble();
+        if (separate != null) {
+            return new SafeToStop(Outcome.UNKNOWN, separate);
         }
         ServerReport server = ensemble.server(sid);
         if (server == null) {

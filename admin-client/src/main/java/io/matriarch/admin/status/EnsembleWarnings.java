@@ -2,6 +2,7 @@ package io.matriarch.admin.status;
 
 import io.matriarch.admin.discovery.EnsembleReport;
 import io.matriarch.admin.discovery.ServerReport;
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.admin.restart.SafeToStop;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.quorum.QuorumGroups;
@@ -40,6 +41,10 @@ public final class EnsembleWarnings {
     /** Returns all warnings, the most severe first. */
     public static List<String> of(EnsembleReport ensemble, @Nullable FailoverForecast forecast) {
         EnsembleWarnings concerns = new EnsembleWarnings(ensemble, forecast);
+        String separate = ensemble.whyNotOneEnsemble();
+        if (separate != null) {
+            concerns.found.add(separate + ": correct the list of servers, or each server's myid and server.N lines");
+        }
         concerns.leadership();
         concerns.leaseWait();
         concerns.members();
@@ -54,6 +59,16 @@ public final class EnsembleWarnings {
         concerns.versions();
         concerns.found.addAll(new KeeperSummary(ensemble).warnings());
         return List.copyOf(concerns.found);
+    }
+
+    /** Returns the outcome of the health check that has found {@code warnings}. */
+    public static Outcome outcome(EnsembleReport ensemble, List<String> warnings) {
+        if (ensemble.isUnreachable()) {
+            return Outcome.UNKNOWN;
+        } else if (!warnings.isEmpty()) {
+            return Outcome.NOT_DONE;
+        }
+        return ensemble.configuration() == null && !ensemble.isStandalone() ? Outcome.UNKNOWN : Outcome.DONE;
     }
 
     /** Returns each advisory once, with the servers that report it. */
@@ -101,7 +116,9 @@ public final class EnsembleWarnings {
 
     /** A complete ensemble of one or two needs its leader by design, and a voter that was not queried may be serving. */
     private boolean isVoterMissing() {
-        return ensemble.servers().stream().anyMatch(server -> ensemble.isVoter(server) && !server.isServing());
+        return ensemble.servers().stream()
+                .anyMatch(server ->
+                        ensemble.isVoter(server) && !ensemble.servingVoters().contains(server));
     }
 
     private void withoutLeader() {
@@ -143,6 +160,11 @@ public final class EnsembleWarnings {
                 found.add(server.name() + " did not respond: " + server.failure());
             } else if (server.isStandalone() && !ensemble.isStandalone()) {
                 found.add(server.name() + " is standalone and not a member of this ensemble");
+            }
+            String disagreement = ensemble.disagreement(server);
+            if (disagreement != null) {
+                found.add(disagreement + ": unless a change of the membership is in progress, give all servers the same"
+                        + " server.N lines, check peerType, and restart those that you changed");
             }
         }
         boolean isOne = ensemble.unqueriedCount() == ensemble.unasked().size();

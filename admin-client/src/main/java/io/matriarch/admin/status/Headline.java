@@ -16,6 +16,8 @@ public final class Headline {
             return standalone(ensemble.servers().stream()
                     .filter(ServerReport::isStandalone)
                     .toList());
+        } else if (ensemble.whyNotOneEnsemble() != null) {
+            return "The servers do not form one ensemble";
         }
         return capital(leadership(ensemble)) + "; " + service(ensemble);
     }

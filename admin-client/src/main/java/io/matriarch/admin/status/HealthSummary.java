@@ -25,13 +25,14 @@ record HealthSummary(String say, String means, @Nullable String level) {
                     "No server responds.",
                     capital(number(asked)) + (asked == 1 ? " server was" : " servers were") + " queried.",
                     "bad");
+        }
+        String separate = ensemble.whyNotOneEnsemble();
+        if (separate != null) {
+            return new HealthSummary("Not one ensemble.", capital(separate) + ".", "bad");
         } else if (ensemble.isStandalone()) {
-            boolean isOne = ensemble.servers().size() == 1;
             return new HealthSummary(
-                    "Healthy.",
-                    isOne
-                            ? "This is a standalone server, with no fault tolerance."
-                            : "These are independent standalone servers.",
+                    concerns.isEmpty() ? "Healthy." : "Needs attention.",
+                    "This is a standalone server, with no fault tolerance.",
                     concerns.isEmpty() ? null : "warn");
         }
         ServerReport leader = ensemble.leader();
@@ -46,7 +47,10 @@ record HealthSummary(String say, String means, @Nullable String level) {
     static HealthSummary ofMembers(EnsembleReport ensemble, FaultTolerance tolerance) {
         String rule = "A write needs " + number(tolerance.needed()) + " of " + number(tolerance.voters()) + " voters.";
         boolean isLed = ensemble.leader() != null || ensemble.isLedByAnother();
-        if (isLed && hasUnknownMembers(ensemble)) {
+        String separate = ensemble.whyNotOneEnsemble();
+        if (separate != null) {
+            return new HealthSummary("The fault tolerance is unknown.", capital(separate) + ".", "bad");
+        } else if (isLed && (ensemble.configuration() == null || hasUnknownMembers(ensemble))) {
             return new HealthSummary(
                     "The fault tolerance is unknown.",
                     unqueried(ensemble) + (ensemble.configuration() == null ? "" : " " + rule),
@@ -112,7 +116,8 @@ record HealthSummary(String say, String means, @Nullable String level) {
         List<ServerReport> silent = ensemble.servers().stream()
                 .filter(server -> server.failure() != null && ensemble.isMember(server))
                 .toList();
-        String spare = spare(tolerance);
+        boolean isKnown = ensemble.configuration() != null;
+        String spare = isKnown ? spare(tolerance) : "the membership is unknown";
         if (!silent.isEmpty()) {
             String names = silent.stream().map(ServerReport::name).collect(Collectors.joining(", "));
             return new HealthSummary(
@@ -121,7 +126,7 @@ record HealthSummary(String say, String means, @Nullable String level) {
                     "warn");
         }
         return new HealthSummary(
-                concerns.isEmpty() ? "Healthy." : "Needs attention.",
+                !concerns.isEmpty() ? "Needs attention." : isKnown ? "Healthy." : "Serving.",
                 capital(leader.name()) + " leads, and " + spare + ".",
                 concerns.isEmpty() ? null : "warn");
     }

@@ -2,6 +2,7 @@ package io.matriarch.admin.status;
 
 import io.matriarch.admin.discovery.EnsembleReport;
 import io.matriarch.admin.discovery.ServerReport;
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.admin.restart.SafeToStop;
 import io.matriarch.server.client.PeerAnswer;
 import io.matriarch.server.internal.BuildInfo;
@@ -36,7 +37,8 @@ public final class StatusJson {
     }
 
     public String of(EnsembleReport ensemble, @Nullable FailoverForecast forecast, List<String> concerns) {
-        return Json.MAPPER.writeValueAsString(node(ensemble, forecast, concerns));
+        return Json.MAPPER.writeValueAsString(node(ensemble, forecast, concerns)
+                .put(Outcome.FIELD, EnsembleWarnings.outcome(ensemble, concerns).id()));
     }
 
     ObjectNode node(EnsembleReport ensemble, @Nullable FailoverForecast forecast, List<String> concerns) {
@@ -82,7 +84,7 @@ public final class StatusJson {
         node.put("serving", server.isServing());
         node.put("epoch", server.epoch());
         node.put("zxid", server.zxid().toString());
-        long lag = leader == null || server.isStandalone() ? 0 : SafeToStop.lag(leader, server);
+        long lag = server.isStandalone() ? 0 : leader == null ? Long.MAX_VALUE : SafeToStop.lag(leader, server);
         node.put("lag", lag == Long.MAX_VALUE ? null : lag);
         node.put("clients", server.clients());
         ServerReport.FsyncLatency fsync = server.fsync();

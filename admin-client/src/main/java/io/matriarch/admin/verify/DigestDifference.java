@@ -8,9 +8,9 @@ import io.matriarch.wire.Zxid;
  * @param first the first of these transactions
  * @param last the last one
  */
-public record DigestDifference(Zxid first, Zxid last, long transactions, Outcome outcome) {
+public record DigestDifference(Zxid first, Zxid last, long transactions, Finding finding) {
     /** The finding about a difference. */
-    public enum Outcome {
+    public enum Finding {
         /** The digests soon matched again, which proves the trees equal. */
         PASSING,
         /** The difference lasted, but the digests matched again before the znodes could be compared. */

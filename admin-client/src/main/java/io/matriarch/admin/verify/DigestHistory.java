@@ -1,6 +1,6 @@
 package io.matriarch.admin.verify;
 
-import io.matriarch.admin.verify.DigestDifference.Outcome;
+import io.matriarch.admin.verify.DigestDifference.Finding;
 import io.matriarch.core.tree.DigestCheck;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.txn.TxnDigest;
@@ -18,11 +18,11 @@ import org.jspecify.annotations.Nullable;
  * decided, that amount is expected, and only a change of it is a new difference.
  */
 final class DigestHistory {
-    /** The number of differences that are kept for each outcome. The others are only counted. */
+    /** The number of differences that are kept for each finding. The others are only counted. */
     private static final int MAX_KEPT = 10;
 
     private final Consumer<DigestDifference> listener;
-    private final Map<Outcome, Long> counts = new EnumMap<>(Outcome.class);
+    private final Map<Finding, Long> counts = new EnumMap<>(Finding.class);
     private final List<DigestDifference> kept = new ArrayList<>();
     private long compared;
     private long matched;
@@ -36,7 +36,7 @@ final class DigestHistory {
     private long expectedOffset;
     private @Nullable Open open;
 
-    /** The stages of a difference that has no outcome yet. */
+    /** The stages of a difference that has no finding yet. */
     private enum Stage {
         NEW,
         LASTING,
@@ -56,7 +56,7 @@ final class DigestHistory {
         }
     }
 
-    /** {@code listener} receives each difference with its outcome. Of the passing ones, it receives only those that are kept. */
+    /** {@code listener} receives each difference with its finding. Of the passing ones, it receives only those that are kept. */
     DigestHistory(Consumer<DigestDifference> listener) {
         this.listener = listener;
     }
@@ -82,12 +82,12 @@ final class DigestHistory {
             open.last = zxid;
             open.transactions++;
         } else if (open != null && open.stage != Stage.DECIDING) {
-            decide(open.stage == Stage.NEW ? Outcome.PASSING : Outcome.ENDED);
+            decide(open.stage == Stage.NEW ? Finding.PASSING : Finding.ENDED);
         }
         return offset == 0;
     }
 
-    /** Returns the first zxid of the difference that has no outcome yet, or null. */
+    /** Returns the first zxid of the difference that has no finding yet, or null. */
     @Nullable
     Zxid openSince() {
         return open == null ? null : open.first;
@@ -96,7 +96,7 @@ final class DigestHistory {
     /** Marks the open difference as lasting. Also call it if a comparison of the znodes has failed. */
     void markLasting() {
         if (open != null && offset == expectedOffset) {
-            decide(Outcome.ENDED);
+            decide(Finding.ENDED);
         } else if (open != null) {
             open.stage = Stage.LASTING;
         }
@@ -109,25 +109,25 @@ final class DigestHistory {
         }
     }
 
-    /** Gives the open difference its outcome, if there is one. */
-    void decide(Outcome outcome) {
+    /** Gives the open difference its finding, if there is one. */
+    void decide(Finding finding) {
         if (open == null) {
             return;
         }
-        DigestDifference difference = new DigestDifference(open.first, open.last, open.transactions, outcome);
+        DigestDifference difference = new DigestDifference(open.first, open.last, open.transactions, finding);
         open = null;
         expectedOffset = offset;
-        boolean isKept = counts.merge(outcome, 1L, Long::sum) <= MAX_KEPT;
+        boolean isKept = counts.merge(finding, 1L, Long::sum) <= MAX_KEPT;
         if (isKept) {
             kept.add(difference);
         }
-        if (isKept || outcome != Outcome.PASSING) {
+        if (isKept || finding != Finding.PASSING) {
             listener.accept(difference);
         }
     }
 
     /** Ends the comparison of a tree that is being replaced. Nothing is expected of the next one. */
-    void treeReplaced(Outcome ofOpen) {
+    void treeReplaced(Finding ofOpen) {
         decide(ofOpen);
         mismatch = null;
         offset = 0;
@@ -136,11 +136,11 @@ final class DigestHistory {
 
     /** Returns the results so far. A difference that is still open counts as undecided. */
     FollowSummary.Digests summary() {
-        Map<Outcome, Long> all = new EnumMap<>(counts);
+        Map<Finding, Long> all = new EnumMap<>(counts);
         List<DigestDifference> first = new ArrayList<>(kept);
         if (open != null) {
-            all.merge(Outcome.UNDECIDED, 1L, Long::sum);
-            first.add(new DigestDifference(open.first, open.last, open.transactions, Outcome.UNDECIDED));
+            all.merge(Finding.UNDECIDED, 1L, Long::sum);
+            first.add(new DigestDifference(open.first, open.last, open.transactions, Finding.UNDECIDED));
         }
         return new FollowSummary.Digests(compared, matched, withoutDigest, lastEqual, mismatch, all, first);
     }

@@ -1,6 +1,6 @@
 package io.matriarch.admin.verify;
 
-import io.matriarch.admin.verify.DigestDifference.Outcome;
+import io.matriarch.admin.verify.DigestDifference.Finding;
 import io.matriarch.wire.Zxid;
 import java.util.List;
 import java.util.Map;
@@ -47,8 +47,8 @@ public record FollowSummary(
      *
      * @param lastEqual the last zxid at which the digests matched
      * @param mismatch the first mismatch since the last match
-     * @param counts the number of differences by outcome
-     * @param first the first differences of each outcome
+     * @param counts the number of differences by finding
+     * @param first the first differences of each finding
      */
     public record Digests(
             long compared,
@@ -56,10 +56,10 @@ public record FollowSummary(
             long withoutDigest,
             @Nullable Zxid lastEqual,
             @Nullable Mismatch mismatch,
-            Map<Outcome, Long> counts,
+            Map<Finding, Long> counts,
             List<DigestDifference> first) {
-        public long count(Outcome outcome) {
-            return counts.getOrDefault(outcome, 0L);
+        public long count(Finding finding) {
+            return counts.getOrDefault(finding, 0L);
         }
     }
 
@@ -74,7 +74,7 @@ public record FollowSummary(
 
     /** Returns whether something happened that may hide a difference, and that no later comparison can clear. */
     public boolean hasDoubt() {
-        return traffic.rejected() > 0 || digests.count(Outcome.UNDECIDED) > 0;
+        return traffic.rejected() > 0 || digests.count(Finding.UNDECIDED) > 0;
     }
 
     /** Returns whether the digests alone show that the leader is consistent. */

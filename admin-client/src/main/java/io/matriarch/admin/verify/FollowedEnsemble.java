@@ -132,9 +132,9 @@ public final class FollowedEnsemble implements LeaderSearch.Source {
         return candidates().quorumAddresses().containsKey(sid);
     }
 
-    /** Returns the current number of servers. */
-    public int memberCount() {
-        return (announced == null ? found : announced).quorumAddresses().size();
+    /** Returns the ids of the current members. */
+    Set<Long> memberIds() {
+        return (announced == null ? found : announced).quorumAddresses().keySet();
     }
 
     /** Returns the addresses of the servers to read, as of the last {@link #rediscover}. */

@@ -42,7 +42,7 @@ public final class ServerComparison {
     /** The maximum number of requests in flight. */
     private static final int WINDOW = 100;
 
-    /** The maximum number of differences that are read again, and therefore reported, per server. */
+    /** The maximum number of differences that are read again at once, and therefore reported, per server. */
     static final int MAX_DIFFERENCES = 1_000;
 
     /** A longer list is requested only if the numbers of children differ. Otherwise, reading each expected child proves the same. */
@@ -93,12 +93,12 @@ public final class ServerComparison {
         probe("/");
         readAll();
         isDescending = false;
-        List<String> suspects =
-                differences.keySet().stream().limit(MAX_DIFFERENCES).toList();
-        if (!suspects.isEmpty()) {
-            differences.clear();
+        List<String> suspects = List.copyOf(differences.keySet());
+        differences.clear();
+        for (int from = 0; from < suspects.size() && differences.isEmpty(); from += MAX_DIFFERENCES) {
             catchUp();
-            suspects.forEach(this::probe);
+            suspects.subList(from, Math.min(from + MAX_DIFFERENCES, suspects.size()))
+                    .forEach(this::probe);
             readAll();
         }
         return differences.values();
@@ -109,7 +109,7 @@ public final class ServerComparison {
         return comparedCount;
     }
 
-    /** Returns the number of znodes whose data or ACL could not be read with the given credentials. Their Stat was compared. */
+    /** Returns the number of znodes whose data or complete ACL could not be read with the given credentials. Their Stat was compared. */
     public int unreadableCount() {
         return unreadable.size();
     }
@@ -223,9 +223,12 @@ public final class ServerComparison {
     }
 
     private void compareAcl(String path, @Nullable Znode expected, List<Acl> acl) {
-        if (expected != null
-                && !expected.acl().equals(acl)
-                && !masked(expected.acl()).equals(acl)) {
+        if (expected == null || expected.acl().equals(acl)) {
+            return;
+        }
+        if (masked(expected.acl()).equals(acl)) {
+            unreadable.add(path);
+        } else {
             differ(path, "ACL", ValueFormat.acl(expected.acl()), ValueFormat.acl(acl));
         }
     }

@@ -1,6 +1,6 @@
 package io.matriarch.admin.verify;
 
-import io.matriarch.admin.verify.DigestDifference.Outcome;
+import io.matriarch.admin.verify.DigestDifference.Finding;
 import io.matriarch.core.port.LogEntry;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.TreeListener;
@@ -56,7 +56,7 @@ final class ShadowTree {
 
     /** Releases the tree, so that the heap never has to hold two. The next synchronization must transfer a whole tree. */
     synchronized void discard() {
-        Outcome ofOpen = isUnproven ? Outcome.FUZZY_SNAPSHOT : Outcome.UNDECIDED;
+        Finding ofOpen = isUnproven ? Finding.FUZZY_SNAPSHOT : Finding.UNDECIDED;
         lastComplete = completeTree();
         tree = new DataTree();
         state = State.LOADING;
@@ -158,7 +158,7 @@ final class ShadowTree {
         return isUnproven;
     }
 
-    /** Returns the first zxid of the difference that has no outcome yet, or null. */
+    /** Returns the first zxid of the difference that has no finding yet, or null. */
     synchronized @Nullable Zxid differsSince() {
         return digests.openSince();
     }
@@ -171,10 +171,10 @@ final class ShadowTree {
         digests.startDeciding();
     }
 
-    /** Gives the open difference its outcome. The fuzzy snapshot then no longer excuses later ones. */
-    synchronized void decide(Outcome outcome) {
+    /** Gives the open difference its finding. The fuzzy snapshot then no longer excuses later ones. */
+    synchronized void decide(Finding finding) {
         isUnproven = false;
-        digests.decide(outcome);
+        digests.decide(finding);
     }
 
     synchronized void recordDifferentZnodes() {

@@ -3,8 +3,9 @@ package io.matriarch.admin.verify;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.discovery.CannotVerifyException;
 import io.matriarch.admin.discovery.ReadingSession;
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.admin.report.Progress;
-import io.matriarch.admin.verify.DigestDifference.Outcome;
+import io.matriarch.admin.verify.DigestDifference.Finding;
 import io.matriarch.wire.Zxid;
 import java.util.Collection;
 import java.util.HashSet;
@@ -43,11 +44,23 @@ public final class Verification {
     /**
      * The result of reading all servers once.
      *
-     * @param servers the number of distinct servers whose tree was read
+     * @param servers the number of distinct members whose tree was read
+     * @param members the number of members
      * @param isIncomplete whether a listed server could not be read
      * @param isAllReadable whether the ACLs allowed reading all znodes
      */
-    public record Comparison(int servers, boolean isDifferent, boolean isIncomplete, boolean isAllReadable) {}
+    public record Comparison(
+            int servers, int members, boolean isDifferent, boolean isIncomplete, boolean isAllReadable) {
+        /** Returns the outcome of a run that ends with this comparison. It is done only if all data of all members was equal. */
+        public Outcome outcome(FollowSummary summary) {
+            if (isDifferent || summary.areZnodesDifferent()) {
+                return Outcome.NOT_DONE;
+            }
+            return servers == members && isAllReadable && !isIncomplete && !summary.hasDoubt()
+                    ? Outcome.DONE
+                    : Outcome.UNKNOWN;
+        }
+    }
 
     /** Creates the verification for an observer that has joined. */
     public Verification(
@@ -206,7 +219,7 @@ public final class Verification {
         }
     }
 
-    /** Continues until the open difference has its outcome, or until the timeout after it has become lasting. */
+    /** Continues until the open difference has its finding, or until the timeout after it has become lasting. */
     private void settle() throws InterruptedException {
         long deadlineNanos = observer.deadlineNanos() + 2 * SETTLE_NANOS;
         while (shadow.differsSince() != null && System.nanoTime() - deadlineNanos < 0) {
@@ -231,13 +244,13 @@ public final class Verification {
         try {
             Comparison comparison = compareAll();
             if (isOpen && comparison.isDifferent()) {
-                shadow.decide(Outcome.ZNODES_DIFFER);
+                shadow.decide(Finding.ZNODES_DIFFER);
             } else if (isOpen && comparison.servers() > 0 && comparison.isAllReadable()) {
-                shadow.decide(Outcome.ZNODES_EQUAL);
+                shadow.decide(Finding.ZNODES_EQUAL);
             } else if (isOpen && (comparison.servers() > 0 || !comparison.isIncomplete())) {
                 // ACLs hide data, or no address is known. Another attempt would not help, but a match meanwhile does.
                 shadow.markLasting();
-                shadow.decide(Outcome.UNDECIDED);
+                shadow.decide(Finding.UNDECIDED);
             }
             return comparison;
         } finally {
@@ -277,13 +290,16 @@ public final class Verification {
                         shadow.tree().lastApplied().toString());
             }
         }
-        int memberCount = ensemble.memberCount();
+        // A server that was removed can still serve, and does not stand in for a member.
+        Set<Long> members = ensemble.memberIds();
+        serverIds.retainAll(members.stream().map(sid -> (int) (sid & 0xff)).toList());
+        int memberCount = members.size();
         if (ensemble.clientAddresses().isEmpty()) {
             listener.notCompared("no client address is known: list the servers with --servers");
         } else if (serverIds.size() < memberCount && !isIncomplete) {
             listener.notCompared((memberCount - serverIds.size()) + " of the " + memberCount
                     + " members are not serving or have no known client address: start them, or add them to --servers");
         }
-        return new Comparison(serverIds.size(), isDifferent, isIncomplete, isAllReadable);
+        return new Comparison(serverIds.size(), memberCount, isDifferent, isIncomplete, isAllReadable);
     }
 }

@@ -158,7 +158,8 @@ public final class Reports {
                 overload,
                 List.of(),
                 List.of(),
-                null);
+                null,
+                OwnView.UNKNOWN);
     }
 
     private static Address address(long sid) {
@@ -187,6 +188,7 @@ public final class Reports {
                 List.of(),
                 List.of(),
                 List.of(),
-                new ServerReport.Protection(isolates, List.of(secrets)));
+                new ServerReport.Protection(isolates, List.of(secrets)),
+                OwnView.UNKNOWN);
     }
 }

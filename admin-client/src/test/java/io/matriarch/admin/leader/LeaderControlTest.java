@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.matriarch.admin.leader.ControlResult.Outcome;
+import io.matriarch.admin.leader.ControlResult.RequestOutcome;
 import io.matriarch.admin.report.Progress;
 import io.matriarch.candidate.Candidacy;
 import io.matriarch.candidate.CandidacyBuilder;
@@ -118,7 +118,7 @@ class LeaderControlTest {
         return control(LONG_MILLIS).stepDown(to, REST, null);
     }
 
-    private void check(ControlResult result, Outcome outcome, String... facts) throws Exception {
+    private void check(ControlResult result, RequestOutcome outcome, String... facts) throws Exception {
         assertThat(result.outcome()).as(result.message()).isEqualTo(outcome);
         assertThat(result.message() + result.warnings()).contains(facts);
         assertThat(client.getChildren(state().queue().path(), false)).noneMatch(name -> name.startsWith("step-down"));
@@ -156,33 +156,37 @@ class LeaderControlTest {
         Candidacy first = join(session.candidacy(path).content("a"));
         join(session.candidacy(path).content("b"));
         Candidacy third = join(session.candidacy(path).content("c"));
-        check(stepDown("c"), Outcome.DONE, "from a (process", "to c (process");
+        check(stepDown("c"), RequestOutcome.DONE, "from a (process", "to c (process");
         assertThat(first.leadership()).isEmpty();
         assertThat(third.leadership()).isPresent();
-        check(stepDown("c"), Outcome.DONE, "already");
+        check(stepDown("c"), RequestOutcome.DONE, "already");
     }
 
     @Test
     void stepDown_worksWithMesosNames() throws Exception {
         join(session.candidacy(path).layout(Layout.MESOS).content("{\"a\":1}"));
         join(session.candidacy(path).layout(Layout.MESOS).content("{\"b\":1}"));
-        check(stepDown(null), Outcome.DONE, "to {\"b\":1}");
+        check(stepDown(null), RequestOutcome.DONE, "to {\"b\":1}");
     }
 
     @Test
     void stepDown_isRefusedWithoutASuitableSuccessor() throws Exception {
-        check(stepDown(null), Outcome.REFUSED, "no candidates");
+        check(stepDown(null), RequestOutcome.REFUSED, "no candidates");
         bare("_c_a-1@app~1-candidate-");
-        check(stepDown(null), Outcome.REFUSED, "only candidate");
+        check(stepDown(null), RequestOutcome.REFUSED, "only candidate");
         bare("_c_b-2@app~2-candidate-");
         String preferred = bare("_c_c-p5-3@app~2-candidate-");
         assertThat(state().queue().next()).contains(ZnodePath.nameOf(preferred));
-        check(stepDown("app-9"), Outcome.REFUSED, "No candidate matches 'app-9'", "2@app-2");
-        check(stepDown("app-2"), Outcome.REFUSED, "matches 2", "2@app-2, 3@app-2");
-        check(stepDown("2@app-2"), Outcome.REFUSED, "process 3 on app-2", "priority 5");
-        check(control(1).stepDown(null, REST, "former"), Outcome.REFUSED, "changed");
-        check(control(1).stepDown(preferred, REST, null), Outcome.WITHDRAWN, "process 1 on app-1", "unresponsive");
-        check(control(1).pause(), Outcome.REFUSED, "no scheduled job");
+        check(stepDown("app-9"), RequestOutcome.REFUSED, "No candidate matches 'app-9'", "2@app-2");
+        check(stepDown("app-2"), RequestOutcome.REFUSED, "matches 2", "2@app-2, 3@app-2");
+        check(stepDown("2@app-2"), RequestOutcome.REFUSED, "process 3 on app-2", "priority 5");
+        check(control(1).stepDown(null, REST, "former"), RequestOutcome.REFUSED, "changed");
+        check(
+                control(1).stepDown(preferred, REST, null),
+                RequestOutcome.WITHDRAWN,
+                "process 1 on app-1",
+                "unresponsive");
+        check(control(1).pause(), RequestOutcome.REFUSED, "no scheduled job");
     }
 
     @ParameterizedTest
@@ -196,7 +200,7 @@ class LeaderControlTest {
     void leaderThatIgnoresRequests_isNamed_despiteAnOutdatedRecord(String prefix, String reason) throws Exception {
         String leader = bare(prefix);
         client.setData(path, new LeaderRecord(ZnodePath.nameOf(bare(prefix)), Instant.EPOCH).content(), -1);
-        check(stepDown(null), Outcome.REFUSED, ZnodePath.nameOf(leader), reason);
+        check(stepDown(null), RequestOutcome.REFUSED, ZnodePath.nameOf(leader), reason);
     }
 
     @Test
@@ -207,7 +211,7 @@ class LeaderControlTest {
             await().until(() -> client.getChildren(path, false).size() == 2);
             return ClientProxy.Cut.NONE;
         };
-        check(intercepted(OpCode.delete, afterAcceptance, 1, false), Outcome.ACCEPTED, "still draining");
+        check(intercepted(OpCode.delete, afterAcceptance, 1, false), RequestOutcome.ACCEPTED, "still draining");
         release.countDown();
         await().until(() -> second.leadership().isPresent());
     }
@@ -218,20 +222,20 @@ class LeaderControlTest {
         join(session.candidacy(path).drain(leadership -> client.delete(wanted.get(), -1)));
         join(session.candidacy(path).content("b"));
         wanted.set(bare("_c_c-3@gone-candidate-"));
-        check(stepDown("gone"), Outcome.OTHER_LEADER, "to b (", "not to process 3 on gone");
+        check(stepDown("gone"), RequestOutcome.OTHER_LEADER, "to b (", "not to process 3 on gone");
     }
 
     @Test
     void run_worksWhilePaused_andIsWithdrawnDuringAnotherRun() throws Exception {
         startJob();
-        check(control(1).pause(), Outcome.DONE, "is paused");
-        check(control(1).pause(), Outcome.DONE, "already paused");
+        check(control(1).pause(), RequestOutcome.DONE, "is paused");
+        check(control(1).pause(), RequestOutcome.DONE, "already paused");
         assertThat(state().job().pausedSince().toEpochMilli())
                 .isEqualTo(client.exists(path + "/paused", false).getCtime());
-        check(control(LONG_MILLIS).run(), Outcome.DONE, "manual run");
-        check(control(1).run(), Outcome.WITHDRAWN, "in progress");
-        check(control(1).resume(), Outcome.DONE, "continues");
-        check(control(1).resume(), Outcome.DONE, "not paused");
+        check(control(LONG_MILLIS).run(), RequestOutcome.DONE, "manual run");
+        check(control(1).run(), RequestOutcome.WITHDRAWN, "in progress");
+        check(control(1).resume(), RequestOutcome.DONE, "continues");
+        check(control(1).resume(), RequestOutcome.DONE, "not paused");
     }
 
     @Test
@@ -254,10 +258,10 @@ class LeaderControlTest {
         client.setData(path + "/reserved", (run + "86400000 0 -").getBytes(UTF_8), -1);
         startJob();
         await().until(() -> client.exists(path + "/since", false).getVersion() > 0);
-        check(control(1).run(), Outcome.WITHDRAWN, "process 1 on lost", "delete " + path + "/reserved");
+        check(control(1).run(), RequestOutcome.WITHDRAWN, "process 1 on lost", "delete " + path + "/reserved");
 
         client.delete(path + "/reserved", -1);
-        check(control(LONG_MILLIS).run(), Outcome.DONE, "manual run");
+        check(control(LONG_MILLIS).run(), RequestOutcome.DONE, "manual run");
     }
 
     @Test
@@ -278,9 +282,9 @@ class LeaderControlTest {
     void jobWithAForeignLeader_canOnlyBeResumed() throws Exception {
         create("/since", "/instances", "/paused");
         bare("instances/_c_other-candidate-");
-        check(control(1).resume(), Outcome.DONE, "continues");
-        check(control(1).pause(), Outcome.REFUSED, "does not name a process");
-        check(control(1).run(), Outcome.REFUSED, "does not name a process");
+        check(control(1).resume(), RequestOutcome.DONE, "continues");
+        check(control(1).pause(), RequestOutcome.REFUSED, "does not name a process");
+        check(control(1).run(), RequestOutcome.REFUSED, "does not name a process");
         assertThat(state().job().pausedSince()).isNull();
     }
 
@@ -291,16 +295,19 @@ class LeaderControlTest {
         await().until(() -> client.exists(path + "/next", false) != null);
         check(
                 intercepted(OpCode.multi, () -> ClientProxy.Cut.REQUEST, LONG_MILLIS, true),
-                Outcome.REFUSED,
+                RequestOutcome.REFUSED,
                 "before the request");
-        check(intercepted(OpCode.multi, () -> ClientProxy.Cut.REPLY, LONG_MILLIS, true), Outcome.DONE, "manual run");
+        check(
+                intercepted(OpCode.multi, () -> ClientProxy.Cut.REPLY, LONG_MILLIS, true),
+                RequestOutcome.DONE,
+                "manual run");
         await().until(() -> runs.get() > 0);
         assertThat(session.jobRuns(path)).hasSize(1);
     }
 
     @ParameterizedTest
     @CsvSource({"REQUEST, WITHDRAWN", "REPLY, UNKNOWN"})
-    void withdrawal_survivesALostConnection(ClientProxy.Cut cut, Outcome outcome) throws Exception {
+    void withdrawal_survivesALostConnection(ClientProxy.Cut cut, RequestOutcome outcome) throws Exception {
         bare("_c_a-1@a-candidate-");
         bare("_c_b-2@b-candidate-");
         check(intercepted(OpCode.delete, () -> cut, 1, false), outcome, "request");

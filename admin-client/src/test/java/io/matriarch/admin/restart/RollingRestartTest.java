@@ -15,10 +15,13 @@ import io.matriarch.admin.connection.Network;
 import io.matriarch.admin.connection.TimeLimit;
 import io.matriarch.admin.discovery.CannotVerifyException;
 import io.matriarch.admin.discovery.EnsembleReport;
+import io.matriarch.admin.discovery.OwnView;
 import io.matriarch.admin.discovery.ServerReport;
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.testkit.TestEnsemble;
 import io.matriarch.testkit.TestServer;
+import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.election.PeerState;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -36,6 +39,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A rolling restart does the leader last and waits for synchronization. */
 @Timeout(120)
@@ -121,7 +126,7 @@ class RollingRestartTest {
         Script script = new Script(all, ensemble(down(1), following(2, ZXID), leading(3, ZXID)));
 
         assertThat(new RollingRestart(script, new PrintWriter(out)::println).run(RestartPlan.of(all)))
-                .isFalse();
+                .isEqualTo(Outcome.PARTLY_DONE);
         assertThat(script.restarted).containsExactly(1L);
         assertThat(out.toString()).contains("server 1 did not rejoin: it does not respond", "aborted");
     }
@@ -132,7 +137,7 @@ class RollingRestartTest {
         Script script = new Script(all);
 
         assertThat(new RollingRestart(script, new PrintWriter(out)::println).run(RestartPlan.of(all)))
-                .isFalse();
+                .isEqualTo(Outcome.PARTLY_DONE);
         assertThat(out.toString()).contains("it was not restarted");
     }
 
@@ -143,7 +148,7 @@ class RollingRestartTest {
         script.exit = 5;
 
         assertThat(new RollingRestart(script, new PrintWriter(out)::println).run(RestartPlan.of(all)))
-                .isFalse();
+                .isEqualTo(Outcome.PARTLY_DONE);
         assertThat(script.restarted).containsExactly(1L);
         assertThat(out.toString()).contains("the restart of server 1 failed with exit status 5");
     }
@@ -154,7 +159,7 @@ class RollingRestartTest {
         Script script = new Script(ensemble(following(1, ZXID), synchronizing(2), leading(3, ZXID)));
 
         assertThat(new RollingRestart(script, new PrintWriter(out)::println).run(RestartPlan.of(all)))
-                .isFalse();
+                .isEqualTo(Outcome.NOT_DONE);
         assertThat(script.restarted).isEmpty();
         assertThat(out.toString()).contains("server 1 is not safe to stop: without server 1, 1 of 3 voters");
     }
@@ -167,7 +172,7 @@ class RollingRestartTest {
         Script script = new Script(led, handedOver);
         script.refused = Set.of(3L);
         assertThat(new RollingRestart(script, new PrintWriter(out)::println).run(new RestartPlan(List.of(1L))))
-                .isFalse(); // it is the same process as before, for ever
+                .isEqualTo(Outcome.PARTLY_DONE); // it is the same process as before, for ever
         assertThat(out.toString())
                 .containsSubsequence("server 1", "refused: server 3 is no voter\n", "done: server 2 leads\n");
 
@@ -180,7 +185,7 @@ class RollingRestartTest {
     }
 
     @Test
-    void zooKeeperServers_relyOnTheExitStatus_andTheirLeaderIsLast() throws Exception {
+    void zooKeeperServersWithoutASession_areNotConfirmed_andTheirLeaderIsLast() throws Exception {
         EnsembleReport all = ensemble(
                 zooKeeperServer(1, PeerState.LEADING),
                 zooKeeperServer(2, PeerState.FOLLOWING),
@@ -188,9 +193,36 @@ class RollingRestartTest {
         Script script = new Script(all);
 
         assertThat(new RollingRestart(script, new PrintWriter(out)::println).run(RestartPlan.of(all)))
-                .isTrue();
+                .isEqualTo(Outcome.UNKNOWN);
         assertThat(script.restarted).containsExactly(2L, 3L, 1L);
-        assertThat(out.toString()).contains("server 1 cannot transfer leadership", "done: 3 servers were restarted");
+        assertThat(out.toString()).contains("server 1 cannot transfer leadership", "unknown: ");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5000, DONE", "0, PARTLY_DONE"})
+    void zooKeeperServer_showsItsRestartInItsSessionIds(long laterMillis, Outcome outcome) throws Exception {
+        Script script = new Script(withFirstSession(1L << 56), withFirstSession((1L << 56) + (laterMillis << 16) + 9));
+
+        assertThat(new RollingRestart(script, new PrintWriter(out)::println).run(new RestartPlan(List.of(1L))))
+                .isEqualTo(outcome);
+    }
+
+    private static EnsembleReport withFirstSession(long id) {
+        return ensemble(
+                zooKeeperServer(1, PeerState.FOLLOWING).withView(new OwnView(EnsembleId.NONE, null, id)),
+                following(2, ZXID),
+                leading(3, ZXID));
+    }
+
+    @Test
+    void voterThatIsLostDuringTheTransfer_keepsTheOldLeaderRunning() throws Exception {
+        Script script = new Script(
+                ensemble(leading(1, ZXID), following(2, ZXID), following(3, ZXID)),
+                ensemble(following(1, ZXID), down(2), leading(3, ZXID)));
+
+        assertThat(new RollingRestart(script, new PrintWriter(out)::println).run(new RestartPlan(List.of(1L))))
+                .isEqualTo(Outcome.NOT_DONE);
+        assertThat(script.restarted).isEmpty();
     }
 
     // --- and on real servers -----------------------------------------------------------------------------------------
@@ -204,7 +236,7 @@ class RollingRestartTest {
 
             assertThat(new RollingRestart(real, new PrintWriter(out)::println).run(plan))
                     .as("%s", out)
-                    .isTrue();
+                    .isEqualTo(Outcome.DONE);
             assertThat(real.restarted).hasSize(3).doesNotHaveDuplicates().endsWith(leader.sid());
             assertThat(out.toString()).contains("serving again in epoch", "done: 3 servers were restarted");
         }

@@ -10,8 +10,10 @@ import static io.matriarch.admin.discovery.Reports.synchronizing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.admin.discovery.EnsembleReport;
+import io.matriarch.admin.discovery.OwnView;
 import io.matriarch.admin.discovery.Reports;
 import io.matriarch.admin.discovery.ServerReport;
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.server.metrics.OverloadCount;
 import io.matriarch.wire.election.PeerState;
 import java.util.List;
@@ -29,10 +31,10 @@ class SafeToStopTest {
     void oneOfThreeThatServeMayStop() {
         EnsembleReport all = ensemble(following(1, ZXID), following(2, ZXID), leading(3, ZXID));
 
-        assertThat(judge(all, 1)).isEqualTo(new SafeToStop(true, "2 of 3 voters remain"));
+        assertThat(judge(all, 1)).isEqualTo(new SafeToStop(Outcome.DONE, "2 of 3 voters remain"));
         assertThat(judge(all, 3))
                 .isEqualTo(new SafeToStop(
-                        true,
+                        Outcome.DONE,
                         "server 3 is the leader: transfer leadership first, or clients will wait for an"
                                 + " election; 2 of 3 voters remain"));
 
@@ -47,12 +49,12 @@ class SafeToStopTest {
     void noneMayStopWhileAnotherIsDownOrNotYetSynchronized() {
         assertThat(judge(ensemble(down(1), following(2, ZXID), leading(3, ZXID)), 2))
                 .isEqualTo(new SafeToStop(
-                        false,
+                        Outcome.NOT_DONE,
                         "without server 2, 1 of 3 voters would remain, which is not a quorum: server 1 does"
                                 + " not respond"));
         assertThat(judge(ensemble(synchronizing(1), following(2, ZXID), leading(3, ZXID)), 2))
                 .isEqualTo(new SafeToStop(
-                        false,
+                        Outcome.NOT_DONE,
                         "without server 2, 1 of 3 voters would remain, which is not a quorum: server 1 is"
                                 + " synchronizing"));
     }
@@ -69,11 +71,11 @@ class SafeToStopTest {
     @Test
     void noServerMayStopWithoutALeader() {
         assertThat(judge(ensemble(synchronizing(1), synchronizing(2), down(3)), 3))
-                .isEqualTo(
-                        new SafeToStop(false, "there is no leader: stopping a server now could prevent an election"));
+                .isEqualTo(new SafeToStop(
+                        Outcome.NOT_DONE, "there is no leader: stopping a server now could prevent an election"));
         assertThat(judge(ensemble(following(1, ZXID), following(2, ZXID), down(3)), 1))
                 .isEqualTo(new SafeToStop(
-                        false, "the leader was not reached, so the lag of the other servers is unknown"));
+                        Outcome.UNKNOWN, "the leader was not reached, so the lag of the other servers is unknown"));
     }
 
     @Test
@@ -165,7 +167,8 @@ class SafeToStopTest {
                 List.of(),
                 List.of(),
                 List.of(),
-                null);
+                null,
+                OwnView.UNKNOWN);
 
         assertThat(judge(ensemble(small, following(2, ZXID), leading(3, ZXID)), 2)
                         .reason())
@@ -196,7 +199,8 @@ class SafeToStopTest {
                 List.of(),
                 List.of(1L),
                 List.of(),
-                null);
+                null,
+                OwnView.UNKNOWN);
         EnsembleReport all = ensemble(following(1, ZXID - 60), following(2, ZXID), leader);
 
         assertThat(judge(all, 2).isSafe()).isFalse();

@@ -2,7 +2,7 @@ package io.matriarch.admin.verify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.admin.verify.DigestDifference.Outcome;
+import io.matriarch.admin.verify.DigestDifference.Finding;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.txn.TxnDigest;
 import java.util.ArrayList;
@@ -22,9 +22,9 @@ class DigestHistoryTest {
         compare(7);
         history.markLasting();
         compare(0);
-        assertThat(history.summary().count(Outcome.PASSING)).isEqualTo(1_000);
+        assertThat(history.summary().count(Finding.PASSING)).isEqualTo(1_000);
         assertThat(history.summary().first()).hasSize(11).isEqualTo(reported);
-        assertThat(reported.get(10).outcome()).isEqualTo(Outcome.ENDED);
+        assertThat(reported.get(10).finding()).isEqualTo(Finding.ENDED);
     }
 
     @Test
@@ -32,19 +32,19 @@ class DigestHistoryTest {
         compare(7);
         history.startDeciding();
         compare(0);
-        history.decide(Outcome.ZNODES_DIFFER);
-        assertThat(reported).containsExactly(new DigestDifference(new Zxid(1), new Zxid(1), 1, Outcome.ZNODES_DIFFER));
+        history.decide(Finding.ZNODES_DIFFER);
+        assertThat(reported).containsExactly(new DigestDifference(new Zxid(1), new Zxid(1), 1, Finding.ZNODES_DIFFER));
     }
 
     @Test
     void decidedDifference_isExpectedOnlyUntilTheNextMatch() {
         compare(7);
-        history.decide(Outcome.ZNODES_EQUAL);
+        history.decide(Finding.ZNODES_EQUAL);
         compare(7, 7);
         assertThat(history.openSince()).isNull();
         compare(0, 7);
         assertThat(history.openSince()).isEqualTo(new Zxid(5));
-        assertThat(history.summary().count(Outcome.UNDECIDED)).isEqualTo(1);
+        assertThat(history.summary().count(Finding.UNDECIDED)).isEqualTo(1);
     }
 
     private void compare(long... errors) {

@@ -6,6 +6,7 @@ import io.matriarch.admin.leader.ElectionQueue;
 import io.matriarch.admin.leader.ElectionState;
 import io.matriarch.admin.leader.JobState;
 import io.matriarch.admin.leader.RunHistory;
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.candidate.Layout;
 import io.matriarch.wire.ZnodePath;
 import io.matriarch.wire.text.Hex;
@@ -65,7 +66,9 @@ final class CandidateQueueReport {
             printQueue(view.state(), now, leadsSince);
         } else {
             out.println(
-                    below == null || below.rows().isEmpty() ? "no candidates" : "no candidates here; below this path:");
+                    below == null || below.isCertainlyEmpty()
+                            ? "no candidates"
+                            : "no candidates here; below this path:");
         }
         JobState job = view.state().job();
         Instant pausedSince = job == null ? null : job.pausedSince();
@@ -206,6 +209,6 @@ final class CandidateQueueReport {
         if (below != null) {
             below.addTo(node);
         }
-        return node;
+        return node.put(Outcome.FIELD, view.outcome().id());
     }
 }

@@ -64,6 +64,10 @@ record ElectionListing(List<Row> rows, List<String> unreadable, boolean isComple
         return new Row(cells, json);
     }
 
+    boolean isCertainlyEmpty() {
+        return rows.isEmpty() && unreadable.isEmpty() && isComplete;
+    }
+
     void print(PrintWriter out) {
         if (!rows.isEmpty()) {
             Table table = new Table();
@@ -92,6 +96,6 @@ record ElectionListing(List<Row> rows, List<String> unreadable, boolean isComple
     void addTo(ObjectNode node) {
         rows.stream().map(Row::json).forEach(node.putArray("below")::add);
         unreadable.forEach(node.putArray("unreadable")::add);
-        node.put("complete", isComplete);
+        node.put("complete", isComplete && unreadable.isEmpty());
     }
 }

@@ -1,6 +1,7 @@
 package io.matriarch.cli.elect;
 
 import io.matriarch.admin.connection.TimeLimit;
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.candidate.internal.znode.ResultCodes;
 import io.matriarch.cli.contact.ConnectionOptions;
 import io.matriarch.cli.option.PathArgument;
@@ -14,7 +15,6 @@ import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Watcher;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -31,8 +31,8 @@ import picocli.CommandLine.Spec;
                     + " leadership are shown if the leader's library records them.%n",
             "For a scheduled job, such as one of elect --cron, also shows the last runs: when, where, and the exit"
                     + " code.%n",
-            "Exit status: 0 if there is a leader, 1 if PATH itself has no candidates, 2 if no server responded or access"
-                    + " was denied."
+            "Exit status: 0 if there is a leader, 1 if PATH itself has no candidates or its leader is stuck, 2 if no"
+                    + " server responded or access was denied."
         },
         subcommands = {
             LeaderRequestCommand.StepDownCommand.class,
@@ -123,10 +123,10 @@ public final class LeaderCommand implements Callable<Integer> {
             if (isWatching) {
                 watch(session, report, view);
             }
-            return view.leaderName().isPresent() ? ExitCode.OK : ExitCode.SOFTWARE;
+            return view.outcome().exitCode();
         } catch (IOException | KeeperException e) {
             session.complain(describe(e));
-            return ExitCode.USAGE;
+            return Outcome.UNKNOWN.exitCode();
         }
     }
 

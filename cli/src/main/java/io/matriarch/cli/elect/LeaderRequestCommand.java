@@ -2,6 +2,7 @@ package io.matriarch.cli.elect;
 
 import io.matriarch.admin.leader.ControlResult;
 import io.matriarch.admin.leader.LeaderControl;
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.admin.report.Progress;
 import io.matriarch.admin.report.SuggestedCommands;
 import io.matriarch.candidate.internal.znode.ResultCodes;
@@ -100,7 +101,7 @@ abstract class LeaderRequestCommand implements Callable<Integer> {
             out.println(result.toJson());
         } else {
             result.warnings().forEach(warning -> session.complain("warning: " + warning));
-            if (result.outcome() == ControlResult.Outcome.DONE) {
+            if (result.outcome().general() == Outcome.DONE) {
                 out.println(Escapes.printable(result.message()));
             } else {
                 session.complain(result.message());
@@ -108,8 +109,8 @@ abstract class LeaderRequestCommand implements Callable<Integer> {
         }
         out.flush();
         return switch (result.outcome()) {
-            case DONE -> 0;
-            case REFUSED, WITHDRAWN -> 1;
+            case DONE, REFUSED, WITHDRAWN -> result.outcome().general().exitCode();
+            // Here, 2 promises that nothing has changed, so these outcomes have their own codes.
             case ACCEPTED -> 3;
             case UNKNOWN -> 4;
             case OTHER_LEADER -> 5;

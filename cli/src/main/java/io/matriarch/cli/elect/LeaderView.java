@@ -4,6 +4,7 @@ import io.matriarch.admin.leader.ElectionQueue;
 import io.matriarch.admin.leader.ElectionState;
 import io.matriarch.admin.leader.JobState;
 import io.matriarch.admin.leader.RunHistory;
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.candidate.internal.znode.ResultCodes;
 import java.io.IOException;
 import java.util.Objects;
@@ -46,6 +47,11 @@ record LeaderView(
                 && Objects.equals(state.stuckSince(), other.state.stuckSince())
                 && Objects.equals(history, other.history)
                 && Objects.equals(below, other.below);
+    }
+
+    /** Checks that the path has a leader. The leadership of a stuck candidate has ended, although it is still first. */
+    Outcome outcome() {
+        return Outcome.of(leaderName().isPresent() && state.stuckSince() == null);
     }
 
     Optional<String> leaderName() {

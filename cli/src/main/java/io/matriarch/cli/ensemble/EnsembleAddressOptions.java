@@ -3,6 +3,7 @@ package io.matriarch.cli.ensemble;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.Network;
 import io.matriarch.admin.discovery.CannotVerifyException;
+import io.matriarch.admin.discovery.EnsembleDiscovery;
 import io.matriarch.admin.discovery.EnsembleMembers;
 import io.matriarch.cli.contact.ConnectionOptions;
 import io.matriarch.cli.contact.ServersOption;
@@ -30,6 +31,12 @@ public final class EnsembleAddressOptions extends ServersOption {
     public Network network() {
         setConfig(configFile);
         return network(null);
+    }
+
+    /** Returns a discovery that falls back on the membership in {@code --config}. */
+    EnsembleDiscovery discovery(Network network) throws CannotVerifyException {
+        return new EnsembleDiscovery(
+                network, addresses(), configFile == null ? null : EnsembleMembers.readConfiguration(configFile));
     }
 
     /**

@@ -3,7 +3,7 @@ package io.matriarch.cli.ensemble;
 import static io.matriarch.cli.ensemble.VerifyReport.fields;
 
 import io.matriarch.admin.verify.DigestDifference;
-import io.matriarch.admin.verify.DigestDifference.Outcome;
+import io.matriarch.admin.verify.DigestDifference.Finding;
 import io.matriarch.admin.verify.FollowSummary;
 import io.matriarch.provision.check.RequiredHeap;
 import io.matriarch.wire.text.Sizes;
@@ -51,8 +51,8 @@ final class FollowSummaryFormat {
 
     static Map<String, @Nullable Object> json(FollowSummary summary) {
         Map<String, Long> differences = new LinkedHashMap<>();
-        for (Outcome outcome : Outcome.values()) {
-            differences.put(key(outcome), summary.digests().count(outcome));
+        for (Finding finding : Finding.values()) {
+            differences.put(key(finding), summary.digests().count(finding));
         }
         return fields(
                 "kind", "summary",
@@ -84,7 +84,7 @@ final class FollowSummaryFormat {
     }
 
     static String text(DigestDifference difference) {
-        String finding = switch (difference.outcome()) {
+        String finding = switch (difference.finding()) {
             case PASSING -> "passing, the digests matched again";
             case ENDED -> "lasting, but the digests matched again before the znodes were compared";
             case ZNODES_EQUAL -> "lasting, but the znodes were equal";
@@ -103,11 +103,11 @@ final class FollowSummaryFormat {
                 "first", difference.first().toString(),
                 "last", difference.last().toString(),
                 "transactions", difference.transactions(),
-                "outcome", key(difference.outcome()));
+                "outcome", key(difference.finding()));
     }
 
-    private static String key(Outcome outcome) {
-        return switch (outcome) {
+    private static String key(Finding finding) {
+        return switch (finding) {
             case PASSING -> "passing";
             case ENDED -> "ended";
             case ZNODES_EQUAL -> "znodesEqual";
@@ -121,14 +121,14 @@ final class FollowSummaryFormat {
         if (digests.counts().isEmpty()) {
             return "none in the digests";
         }
-        long different = digests.count(Outcome.ZNODES_DIFFER);
+        long different = digests.count(Finding.ZNODES_DIFFER);
         return "%,d passing, %,d lasting (%,d with different znodes), %,d after a fuzzy snapshot, %,d undecided"
                 .formatted(
-                        digests.count(Outcome.PASSING),
-                        digests.count(Outcome.ENDED) + digests.count(Outcome.ZNODES_EQUAL) + different,
+                        digests.count(Finding.PASSING),
+                        digests.count(Finding.ENDED) + digests.count(Finding.ZNODES_EQUAL) + different,
                         different,
-                        digests.count(Outcome.FUZZY_SNAPSHOT),
-                        digests.count(Outcome.UNDECIDED));
+                        digests.count(Finding.FUZZY_SNAPSHOT),
+                        digests.count(Finding.UNDECIDED));
     }
 
     private static long heapBytes(FollowSummary.Peak peak) {

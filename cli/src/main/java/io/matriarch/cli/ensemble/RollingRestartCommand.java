@@ -5,6 +5,7 @@ import io.matriarch.admin.discovery.CannotVerifyException;
 import io.matriarch.admin.discovery.EnsembleDiscovery;
 import io.matriarch.admin.discovery.EnsembleReport;
 import io.matriarch.admin.discovery.ServerReport;
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.admin.restart.NetworkOperations;
 import io.matriarch.admin.restart.RestartPlan;
 import io.matriarch.admin.restart.RollingRestart;
@@ -36,7 +37,7 @@ import picocli.CommandLine.Spec;
                     + " must return after the server has been stopped and started. {id}, {host} and {port} are"
                     + " replaced by the server id and client address. If the command fails or a server does not"
                     + " rejoin, no more servers are restarted.%n",
-            "Exit code: 0 if completed, 1 if aborted, 2 if not started."
+            "Exit code: 0 if completed, 1 if aborted, 2 if not started, or if a restart could not be confirmed."
         },
         optionListHeading = "%nOptions:%n",
         footerHeading = "%nExample:%n",
@@ -76,7 +77,7 @@ public final class RollingRestartCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         try {
             Network network = whom.network();
-            EnsembleDiscovery discovery = new EnsembleDiscovery(network, whom.addresses());
+            EnsembleDiscovery discovery = whom.discovery(network);
             EnsembleReport ensemble = discovery.report();
             RestartPlan plan = RestartPlan.of(ensemble);
             String template = command;
@@ -85,27 +86,30 @@ public final class RollingRestartCommand implements Callable<Integer> {
             }
             print(out, plan, ensemble);
             if (template == null) {
-                return ExitCode.OK;
+                return Outcome.DONE.exitCode();
             }
             RollingRestart restart =
                     new RollingRestart(new NetworkOperations(network, discovery, template, waitMillis), step -> {
                         out.println(Wrapping.atTerminal(step));
                         out.flush();
                     });
-            return restart.run(plan) ? ExitCode.OK : ExitCode.SOFTWARE;
+            return restart.run(plan).exitCode();
         } catch (CannotVerifyException e) {
             spec.commandLine()
                     .getErr()
                     .println(Wrapping.atTerminal(whom.suggestions().complete(String.valueOf(e.getMessage()))));
             return ExitCode.USAGE;
         } catch (IOException e) {
-            spec.commandLine().getErr().println("cannot run the restart command: " + e.getMessage());
-            return ExitCode.SOFTWARE;
+            return abort("cannot run the restart command: " + e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            spec.commandLine().getErr().println("interrupted: no more servers will be restarted");
-            return ExitCode.SOFTWARE;
+            return abort("interrupted");
         }
+    }
+
+    private int abort(String why) {
+        spec.commandLine().getErr().println("aborted: " + why + "; no more servers will be restarted");
+        return Outcome.PARTLY_DONE.exitCode();
     }
 
     private static void print(PrintWriter out, RestartPlan plan, EnsembleReport ensemble) {

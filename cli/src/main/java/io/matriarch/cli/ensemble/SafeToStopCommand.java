@@ -1,13 +1,11 @@
 package io.matriarch.cli.ensemble;
 
 import io.matriarch.admin.discovery.CannotVerifyException;
-import io.matriarch.admin.discovery.EnsembleReport;
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.admin.restart.SafeToStop;
 import io.matriarch.cli.terminal.Wrapping;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -21,7 +19,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
         mixinStandardHelpOptions = true,
         description = {
             "Check whether a server is safe to stop: the remaining voters must form a quorum and be caught up with"
-                    + " the leader.%n",
+                    + " the leader. A voter that runs as an observer does not count. A voter that lists other voters"
+                    + " counts only if a quorum of its own list remains.%n",
             "Exit code: 0 if safe, 1 if not safe (the reason is printed), 2 if unknown."
         },
         optionListHeading = "%nOptions:%n",
@@ -44,36 +43,33 @@ public final class SafeToStopCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        try {
-            SafeToStop verdict = SafeToStop.of(EnsembleReport.of(whom.network(), whom.addresses()), sid);
-            return report(verdict.isSafe(), verdict.reason());
-        } catch (CannotVerifyException e) {
-            return unknown(whom.suggestions().complete(String.valueOf(e.getMessage())));
-        }
-    }
-
-    private int report(boolean isSafe, String reason) {
-        spec.commandLine()
-                .getOut()
-                .println(isJson ? json(isSafe, reason) : Wrapping.atTerminal((isSafe ? "yes: " : "no: ") + reason));
-        return isSafe ? ExitCode.OK : ExitCode.SOFTWARE;
-    }
-
-    private String json(@Nullable Boolean isSafe, String reason) {
-        return JsonNodeFactory.instance
-                .objectNode()
-                .put("safe", isSafe)
-                .put("sid", sid)
-                .put("reason", reason)
-                .toString();
-    }
-
-    private int unknown(String why) {
+        SafeToStop check = check();
+        Outcome outcome = check.outcome();
+        boolean isUnknown = outcome == Outcome.UNKNOWN;
         if (isJson) {
-            spec.commandLine().getOut().println(json(null, why));
+            spec.commandLine()
+                    .getOut()
+                    .println(JsonNodeFactory.instance
+                            .objectNode()
+                            .put("safe", isUnknown ? null : Boolean.valueOf(check.isSafe()))
+                            .put("sid", sid)
+                            .put("reason", check.reason())
+                            .put(Outcome.FIELD, outcome.id()));
+        } else if (isUnknown) {
+            spec.commandLine().getErr().println(Wrapping.atTerminal("unknown: " + check.reason()));
         } else {
-            spec.commandLine().getErr().println(Wrapping.atTerminal("unknown: " + why));
+            spec.commandLine()
+                    .getOut()
+                    .println(Wrapping.atTerminal((check.isSafe() ? "yes: " : "no: ") + check.reason()));
         }
-        return ExitCode.USAGE;
+        return outcome.exitCode();
+    }
+
+    private SafeToStop check() {
+        try {
+            return SafeToStop.of(whom.discovery(whom.network()).report(), sid);
+        } catch (CannotVerifyException e) {
+            return new SafeToStop(Outcome.UNKNOWN, whom.suggestions().complete(String.valueOf(e.getMessage())));
+        }
     }
 }

@@ -3,6 +3,7 @@ package io.matriarch.cli.ensemble;
 import io.matriarch.admin.connection.Network;
 import io.matriarch.admin.discovery.CannotVerifyException;
 import io.matriarch.admin.discovery.EnsembleReport;
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.admin.status.EnsembleWarnings;
 import io.matriarch.admin.status.FailoverForecast;
 import io.matriarch.admin.status.StatusJson;
@@ -11,7 +12,6 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -28,7 +28,8 @@ import picocli.CommandLine.Spec;
             "Matriarch servers report everything through the four-letter word 'peer'. ZooKeeper servers are queried"
                     + " with srvr. They report their fsync latency and id only if 4lw.commands.whitelist includes"
                     + " mntr and conf.%n",
-            "Exit code: 0 if healthy, 1 if there is a warning, 2 if no server responded."
+            "Exit code: 0 if healthy, 1 if there is a warning, 2 if no server responded or the membership is"
+                    + " unknown."
         },
         optionListHeading = "%nOptions:%n",
         footerHeading = "%nExamples:%n",
@@ -59,20 +60,17 @@ public final class StatusCommand implements Callable<Integer> {
         Network network = whom.network();
         EnsembleReport ensemble;
         try {
-            ensemble = EnsembleReport.of(network, whom.addresses());
+            ensemble = whom.discovery(network).report();
         } catch (CannotVerifyException e) {
             spec.commandLine().getErr().println(e.getMessage());
-            return ExitCode.USAGE;
+            return Outcome.UNKNOWN.exitCode();
         }
         FailoverForecast forecast = FailoverForecast.query(network, ensemble);
         List<String> concerns = EnsembleWarnings.of(ensemble, forecast).stream()
                 .map(whom.suggestions()::complete)
                 .toList();
         print(out, ensemble, forecast, concerns);
-        if (ensemble.isUnreachable()) {
-            return ExitCode.USAGE;
-        }
-        return concerns.isEmpty() ? ExitCode.OK : ExitCode.SOFTWARE;
+        return EnsembleWarnings.outcome(ensemble, concerns).exitCode();
     }
 
     private void print(

@@ -3,6 +3,7 @@ package io.matriarch.cli.ensemble;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.discovery.EnsembleReport;
 import io.matriarch.admin.discovery.ServerReport;
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.admin.report.WordWrap;
 import io.matriarch.admin.restart.SafeToStop;
 import io.matriarch.admin.status.EnsembleWarnings;
@@ -53,7 +54,7 @@ final class StatusText {
             out.println();
             printWrapped("", tree.text());
         }
-        if (leader != null && forecast != null) {
+        if (leader != null && forecast != null && ensemble.whyNotOneEnsemble() == null) {
             out.println();
             printWrapped("", forecast.text(leader));
         }
@@ -75,6 +76,9 @@ final class StatusText {
         if (!concerns.isEmpty()) {
             out.println();
             concerns.forEach(concern -> printWrapped("WARNING: ", concern));
+        } else if (EnsembleWarnings.outcome(ensemble, concerns) == Outcome.UNKNOWN) {
+            out.println();
+            printWrapped("UNKNOWN: ", SafeToStop.UNKNOWN_MEMBERS);
         }
         out.flush();
     }

@@ -1,16 +1,12 @@
 package io.matriarch.cli.ensemble;
 
-import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.Network;
 import io.matriarch.admin.discovery.CannotVerifyException;
-import io.matriarch.admin.discovery.EnsembleDiscovery;
 import io.matriarch.admin.discovery.LeaderTransfer;
-import java.io.IOException;
+import io.matriarch.admin.report.Outcome;
 import java.util.List;
-import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -31,7 +27,8 @@ import picocli.CommandLine.Spec;
                     + " administrator is the superuser, or a user to whom the ACL of / grants all permissions (cdrwa) by name."
                     + " No permission is needed from a loopback address, or if the server's 4lw.commands.whitelist names"
                     + " 'lead'.%n",
-            "Exit code: 0 if the target leads, 1 if refused (the reason is printed), 2 if no server responded."
+            "Exit code: 0 if the target leads, 1 if refused or another server leads (the reason is printed), 2 if no"
+                    + " server responded or the result is unknown."
         },
         optionListHeading = "%nOptions:%n",
         footerHeading = "%nExample:%n",
@@ -47,41 +44,28 @@ public final class TransferLeaderCommand implements Callable<Integer> {
     private long target;
 
     @Override
-    public Integer call() {
+    public Integer call() throws InterruptedException {
+        LeaderTransfer.Result result = transfer();
+        Outcome outcome = result.outcome();
+        String message = whom.suggestions().complete(result.message());
+        if (outcome == Outcome.DONE) {
+            spec.commandLine().getOut().println(message);
+        } else {
+            spec.commandLine().getErr().println(outcome.words() + ": " + message);
+        }
+        return outcome.exitCode();
+    }
+
+    private LeaderTransfer.Result transfer() throws InterruptedException {
         Network network = whom.network();
-        List<Address> servers;
         try {
-            servers = List.copyOf(whom.addresses().keySet());
+            return LeaderTransfer.complete(
+                    network,
+                    List.copyOf(whom.addresses().keySet()),
+                    target,
+                    spec.commandLine().getErr()::println);
         } catch (CannotVerifyException e) {
-            return nobody(String.valueOf(e.getMessage()));
+            return new LeaderTransfer.Result(Outcome.UNKNOWN, String.valueOf(e.getMessage()));
         }
-        OptionalInt exit = transferThroughAny(network, network.serversAt(servers));
-        if (exit.isEmpty()) {
-            // The given servers may be ZooKeeper servers of a mixed ensemble.
-            exit = transferThroughAny(network, EnsembleDiscovery.otherMatriarchMembers(network, servers));
-        }
-        return exit.orElseGet(() -> nobody("no server responded"));
-    }
-
-    private OptionalInt transferThroughAny(Network network, List<Address> servers) {
-        for (Address server : servers) {
-            try {
-                return OptionalInt.of(transfer(network, server));
-            } catch (IOException e) {
-                spec.commandLine().getErr().println(server + ": " + e.getMessage());
-            }
-        }
-        return OptionalInt.empty();
-    }
-
-    private int nobody(String why) {
-        spec.commandLine().getErr().println(why);
-        return ExitCode.USAGE;
-    }
-
-    private int transfer(Network network, Address server) throws IOException {
-        LeaderTransfer.Result result = LeaderTransfer.complete(network, server, target);
-        (result.isDone() ? spec.commandLine().getOut() : spec.commandLine().getErr()).println(result.message());
-        return result.isDone() ? ExitCode.OK : ExitCode.SOFTWARE;
     }
 }

@@ -3,11 +3,11 @@ package io.matriarch.cli.ensemble;
 import io.matriarch.admin.connection.Network;
 import io.matriarch.admin.discovery.CannotVerifyException;
 import io.matriarch.admin.report.LimitHints;
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.admin.report.Progress;
 import io.matriarch.admin.verify.FollowSummary;
 import io.matriarch.admin.verify.FollowedEnsemble;
 import io.matriarch.admin.verify.MemoryObserver;
-import io.matriarch.admin.verify.Verdict;
 import io.matriarch.admin.verify.Verification;
 import io.matriarch.cli.contact.ServersOption;
 import io.matriarch.cli.option.TimeSpan;
@@ -20,7 +20,6 @@ import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -41,8 +40,8 @@ import picocli.CommandLine.Spec;
             "With --for, it follows the ensemble through leader changes and outages, compares every transaction's digest,"
                     + " and reports the operations, the differences and the heap that a Matriarch server would need."
                     + " Ctrl-C or SIGTERM prints the report so far.%n",
-            "Exit code: 0 if equal, 1 if not equal, 2 if verification was not possible or a listed server could not be"
-                    + " read. A member that is neither listed nor found is reported, and does not change the exit code."
+            "Exit code: 0 if all data of all members is equal, 1 if not equal, 2 if that is unknown, for example because"
+                    + " a member was not read or ACLs hide data. With --leader-only, 0 if the leader is consistent."
         },
         optionListHeading = "%nOptions:%n",
         footerHeading = "%nExamples:%n",
@@ -113,10 +112,10 @@ public final class VerifyCommand implements Callable<Integer> {
         Network network = servers.network(bindAddress);
         try {
             FollowedEnsemble ensemble = new FollowedEnsemble(configFile, servers.observer(), network, servers.named());
-            return run(new MemoryObserver(ensemble, report, progress), ensemble, report, progress);
+            return run(new MemoryObserver(ensemble, report, progress), ensemble, report, progress)
+                    .exitCode();
         } catch (CannotVerifyException e) {
-            report.notCompared(explain(e));
-            return ExitCode.USAGE;
+            return report.abort(explain(e), null).exitCode();
         } finally {
             report.finish();
         }
@@ -137,7 +136,7 @@ public final class VerifyCommand implements Callable<Integer> {
     }
 
     /** Reports the results so far, however the run ends. */
-    private int run(MemoryObserver observer, FollowedEnsemble ensemble, VerifyReport report, Progress progress) {
+    private Outcome run(MemoryObserver observer, FollowedEnsemble ensemble, VerifyReport report, Progress progress) {
         // The hook prints the report itself, because this thread may be blocked on a server.
         Thread hook = new Thread(() -> report.abort("stopped by a signal", observer.summary()), "verify-report");
         ShutdownHooks.add(hook);
@@ -146,7 +145,7 @@ public final class VerifyCommand implements Callable<Integer> {
             observer.join(ownId);
             Verification verification = new Verification(observer, ensemble, report, progress);
             verification.followLeader(followMillis);
-            return verdict(observer, verification, ensemble, report);
+            return conclude(observer, verification, report);
         } catch (CannotVerifyException e) {
             problem = explain(e);
         } catch (InterruptedException e) {
@@ -156,35 +155,18 @@ public final class VerifyCommand implements Callable<Integer> {
         } finally {
             ShutdownHooks.remove(hook);
         }
-        FollowSummary summary = observer.summary();
-        report.abort(problem, summary);
-        return summary != null && summary.areZnodesDifferent() ? ExitCode.SOFTWARE : ExitCode.USAGE;
+        return report.abort(problem, observer.summary());
     }
 
-    private int verdict(
-            MemoryObserver observer, Verification verification, FollowedEnsemble ensemble, VerifyReport report)
+    private Outcome conclude(MemoryObserver observer, Verification verification, VerifyReport report)
             throws CannotVerifyException, InterruptedException {
         FollowSummary followed = Objects.requireNonNull(observer.summary());
         report.digest(followed.digests());
         if (isLeaderOnly && followed.isLeaderConsistent()) {
-            report.result("leader consistent", null, followed);
-            return ExitCode.OK;
+            report.leaderConsistent(followed);
+            return Outcome.DONE;
         }
         Verification.Comparison comparison = verification.compareServers();
-        FollowSummary summary = Objects.requireNonNull(observer.summary());
-        Verdict verdict = Verdict.of(summary, comparison, ensemble.memberCount(), isFull);
-        switch (verdict) {
-            case DIFFERENT, UNVERIFIED -> report.unverifiedOrDifferent(summary);
-            case LEADER_CONSISTENT -> report.result("leader consistent", null, summary);
-            case EQUAL_ON_SOME ->
-                report.result(
-                        "equal on only %d of %d servers".formatted(comparison.servers(), ensemble.memberCount()),
-                        true,
-                        summary);
-            case EQUAL -> report.result("equal", true, summary);
-        }
-        return verdict == Verdict.DIFFERENT
-                ? ExitCode.SOFTWARE
-                : verdict == Verdict.UNVERIFIED ? ExitCode.USAGE : ExitCode.OK;
+        return report.compared(comparison, Objects.requireNonNull(observer.summary()));
     }
 }

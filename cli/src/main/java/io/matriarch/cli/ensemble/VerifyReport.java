@@ -1,11 +1,13 @@
 package io.matriarch.cli.ensemble;
 
 import io.matriarch.admin.connection.Address;
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.admin.report.Progress;
 import io.matriarch.admin.verify.Difference;
 import io.matriarch.admin.verify.DigestDifference;
 import io.matriarch.admin.verify.FollowSummary;
 import io.matriarch.admin.verify.ServerComparison;
+import io.matriarch.admin.verify.Verification;
 import io.matriarch.admin.verify.VerifyListener;
 import io.matriarch.cli.terminal.AnsiStyle;
 import io.matriarch.cli.terminal.Wrapping;
@@ -185,14 +187,19 @@ final class VerifyReport implements VerifyListener {
         String unreadable = comparison.unreadableCount() == 0
                 ? ""
                 : "; %,d only partly, because of their ACLs (see --auth)".formatted(comparison.unreadableCount());
-        String verdict = differences.isEmpty() ? "equal" : "DIFFERS (%,d)".formatted(differences.size());
+        Outcome outcome = !differences.isEmpty()
+                ? Outcome.NOT_DONE
+                : comparison.unreadableCount() == 0 ? Outcome.DONE : Outcome.UNKNOWN;
+        String verdict = differences.isEmpty()
+                ? (outcome == Outcome.DONE ? "equal" : "not verified")
+                : "DIFFERS (%,d)".formatted(differences.size());
         print(
                 "%s %s at %s, %,d znodes compared%s"
                         .formatted(server, verdict, zxid, comparison.comparedCount(), unreadable),
                 fields(
                         "kind", "server",
                         "server", server.toString(),
-                        "equal", differences.isEmpty(),
+                        "equal", isEqual(outcome),
                         "zxid", zxid,
                         "znodes", comparison.comparedCount(),
                         "unreadable", comparison.unreadableCount(),
@@ -226,47 +233,72 @@ final class VerifyReport implements VerifyListener {
     }
 
     /** Ends a run that could not be completed. {@code summary} is null if the observer never joined. */
-    synchronized void abort(String why, @Nullable FollowSummary summary) {
+    synchronized Outcome abort(String why, @Nullable FollowSummary summary) {
         conclude();
         notCompared(why);
-        if (summary != null) {
-            unverifiedOrDifferent(summary);
-        }
-        finish();
+        // A difference in the znodes counts, whatever happened later.
+        Outcome outcome = summary != null && summary.areZnodesDifferent() ? Outcome.NOT_DONE : Outcome.UNKNOWN;
+        result(outcome, words(outcome), "", isEqual(outcome), summary);
+        return outcome;
     }
 
-    /** Gives the verdict of a run that has not shown equality. A difference in the znodes counts, whatever happened later. */
-    void unverifiedOrDifferent(FollowSummary summary) {
-        if (summary.areZnodesDifferent()) {
-            result("NOT EQUAL", false, summary);
-        } else {
-            result("not verified", null, summary);
+    /** Ends a run with {@code --leader-only}, which says nothing about the equality of the servers. */
+    void leaderConsistent(FollowSummary summary) {
+        result(Outcome.DONE, "leader consistent", "", null, summary);
+    }
+
+    /** Ends a run that has read the servers. */
+    Outcome compared(Verification.Comparison comparison, FollowSummary summary) {
+        Outcome outcome = comparison.outcome(summary);
+        String gaps = "";
+        if (outcome == Outcome.UNKNOWN && comparison.servers() < comparison.members()) {
+            gaps += "; only %d of %d servers were compared".formatted(comparison.servers(), comparison.members());
         }
+        if (outcome == Outcome.UNKNOWN && !comparison.isAllReadable()) {
+            gaps += "; ACLs hide data from this client: use a superuser's --context or --auth";
+        }
+        result(outcome, words(outcome), gaps, isEqual(outcome), summary);
+        return outcome;
+    }
+
+    private static String words(Outcome outcome) {
+        return switch (outcome) {
+            case DONE -> "equal";
+            case NOT_DONE -> "NOT EQUAL";
+            case PARTLY_DONE, UNKNOWN -> "not verified";
+        };
+    }
+
+    private static @Nullable Boolean isEqual(Outcome outcome) {
+        return outcome == Outcome.UNKNOWN ? null : Boolean.valueOf(outcome == Outcome.DONE);
     }
 
     /** Prints the summary and the verdict. */
-    synchronized void result(String word, @Nullable Boolean isEqual, FollowSummary summary) {
+    private synchronized void result(
+            Outcome outcome, String words, String gaps, @Nullable Boolean isEqual, @Nullable FollowSummary summary) {
         if (phase == Phase.ENDED) {
             return;
         }
-        if (isTimed) {
-            print(FollowSummaryFormat.text(summary), FollowSummaryFormat.json(summary));
+        Map<String, @Nullable Object> fields = fields("kind", "result", "equal", isEqual, Outcome.FIELD, outcome.id());
+        String text = words;
+        if (summary != null) {
+            if (isTimed) {
+                print(FollowSummaryFormat.text(summary), FollowSummaryFormat.json(summary));
+            }
+            FollowSummary.Tree tree = summary.tree();
+            String digest = Hex.of(tree.digest());
+            text += " at zxid %s, %,d znodes, digest %s".formatted(tree.zxid(), tree.znodes(), digest);
+            fields.putAll(fields(
+                    "zxid",
+                    tree.zxid().toString(),
+                    "znodes",
+                    tree.znodes(),
+                    "hiddenByAcls",
+                    isHiddenByAcls,
+                    "digest",
+                    digest));
         }
-        String zxid = summary.tree().zxid().toString();
-        String digest = Hex.of(summary.tree().digest());
-        String limit = isHiddenByAcls && Boolean.TRUE.equals(isEqual)
-                ? ", but only where ACLs let this client read (see --auth),"
-                : "";
-        printNow(
-                "%s at zxid %s, %,d znodes, digest %s"
-                        .formatted(word + limit, zxid, summary.tree().znodes(), digest),
-                fields(
-                        "kind", "result",
-                        "equal", isEqual,
-                        "zxid", zxid,
-                        "znodes", summary.tree().znodes(),
-                        "hiddenByAcls", isHiddenByAcls,
-                        "digest", digest));
+        printNow(text + gaps, fields);
         finish();
     }
 
@@ -274,7 +306,7 @@ final class VerifyReport implements VerifyListener {
         phase = phase == Phase.ENDED ? phase : Phase.CONCLUDING;
     }
 
-    /** Prints the details that waited for the verdict. Call it also if there is no verdict. */
+    /** Prints the details that waited for the verdict. */
     synchronized void finish() {
         printDetails();
         phase = Phase.ENDED;

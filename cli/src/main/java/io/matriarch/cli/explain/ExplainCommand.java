@@ -9,12 +9,14 @@ import io.matriarch.admin.journal.Journal;
 import io.matriarch.admin.journal.JournalCollector;
 import io.matriarch.admin.journal.Timeline;
 import io.matriarch.admin.journal.WhyLeads;
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.admin.report.WordWrap;
 import io.matriarch.backup.history.SessionExplanation;
 import io.matriarch.backup.history.SessionLookup;
 import io.matriarch.cli.contact.ServersOption;
 import io.matriarch.cli.option.SessionIdParser;
 import io.matriarch.cli.terminal.Columns;
+import io.matriarch.server.history.SessionHistory;
 import io.matriarch.server.internal.log.LogText;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -26,7 +28,6 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -45,7 +46,8 @@ import picocli.CommandLine.Spec;
                     + " appear in the journals of Matriarch servers.%n",
             "For a session, it shows the client, when and why the session ended, and its ephemeral znodes and leaderships."
                     + " It queries the servers' admin ports, or reads --data-dir.%n",
-            "Exit code: 0 on success, 1 if the election or session is not found, 2 if nothing could be read."
+            "Exit code: 0 on success, 1 if the election or session is not found, 2 if that is unknown because a"
+                    + " source could not be read."
         },
         optionListHeading = "%nOptions:%n",
         footerHeading = "%nExamples:%n",
@@ -142,13 +144,13 @@ public final class ExplainCommand implements Callable<Integer> {
                     spec.commandLine(), "Give the session either as an argument or with --session.");
         }
         Long id = session == null ? argument : session;
-        int exitCode = id == null ? explainElections() : explainSession(id);
+        Outcome outcome = id == null ? explainElections() : explainSession(id);
         spec.commandLine().getOut().flush();
         notes.forEach(note -> spec.commandLine().getErr().println("note: " + note));
-        return exitCode;
+        return outcome.exitCode();
     }
 
-    private int explainSession(long id) {
+    private Outcome explainSession(long id) {
         for (String option : List.of("--last", "--epoch", "--list", "--votes", "--svg")) {
             if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
                 throw new ParameterException(
@@ -160,52 +162,62 @@ public final class ExplainCommand implements Callable<Integer> {
                     spec.commandLine(), "0x0 is not a session: a client logs that ID until it has connected.");
         }
         Network network = servers.network(null);
-        SessionLookup lookup = new SessionLookup(id, network.access(), text -> note("", LogText.escape(text)));
+        List<String> skipped = new ArrayList<>();
+        SessionLookup lookup = new SessionLookup(id, network.access(), skipped::add);
         dataDirs.forEach(lookup::read);
         lookup.query(network, servers.named(), servers.connection().adminUrls());
+        skipped.forEach(text -> note("", LogText.escape(text)));
         SessionLookup.Result result = lookup.result();
         if (result == null) {
-            note(
+            return conclude(
+                    Outcome.UNKNOWN,
                     "",
                     "no transaction log could be searched. On a server's host, use --data-dir with its dataDir or zoo.cfg.");
-            return ExitCode.USAGE;
         }
-
-        (isJson ? List.of(SessionJson.of(result)) : new SessionText(result).lines(Columns.ofTerminal()))
+        SessionExplanation explanation = new SessionExplanation(result);
+        // A server with a quorum has all transactions. Otherwise, a skipped source may have the session.
+        boolean isUnknown = explanation.state() == SessionHistory.State.UNKNOWN
+                || (!explanation.isFound() && !result.isCurrent() && !skipped.isEmpty());
+        Outcome outcome = isUnknown ? Outcome.UNKNOWN : Outcome.of(explanation.isFound());
+        (isJson ? List.of(SessionJson.of(result, outcome)) : new SessionText(result).lines(Columns.ofTerminal()))
                 .forEach(spec.commandLine().getOut()::println);
-        return new SessionExplanation(result).isFound() ? ExitCode.OK : ExitCode.SOFTWARE;
+        return outcome;
     }
 
-    private int explainElections() {
+    private Outcome explainElections() {
         if (last < 1 || last > MAX_ELECTIONS) {
             throw new ParameterException(
                     spec.commandLine(), "Invalid --last " + last + ": expected 1 to " + MAX_ELECTIONS + ".");
         }
-        List<Journal> journals =
-                new JournalCollector(this::note).collect(servers.network(null), servers.named(), dataDirs);
+        Network network = servers.network(null);
+        JournalCollector collector = new JournalCollector(this::note);
+        List<Journal> journals = collector.collect(network, servers.named(), dataDirs);
         if (journals.isEmpty()) {
-            return ExitCode.USAGE;
+            return conclude(Outcome.UNKNOWN, "", "no journal could be read");
         }
         List<Election> elections = Elections.in(journals).stream()
                 .filter(election -> epoch == null || epoch.equals(election.epoch()))
                 .toList();
         journals.forEach(journal -> journal.notes().forEach(note -> note(journal.source(), note)));
         if (elections.isEmpty()) {
-            note("journals", epoch == null ? "contain no election" : "contain no election for epoch " + epoch);
-            return ExitCode.SOFTWARE;
+            String none = epoch == null ? "contain no election" : "contain no election for epoch " + epoch;
+            return collector.isComplete(journals, network, servers.named())
+                    ? conclude(Outcome.NOT_DONE, "journals", none)
+                    : conclude(Outcome.UNKNOWN, "journals", "that could be read " + none + ", but the others may");
         }
         List<Election> shown =
                 isList ? elections : elections.subList(Math.max(0, elections.size() - last), elections.size());
-        print(shown);
-        return draw(elections.get(elections.size() - 1));
+        Outcome outcome = Outcome.DONE.andChange(draw(elections.getLast()));
+        print(shown, outcome);
+        return outcome;
     }
 
-    private void print(List<Election> shown) {
+    private void print(List<Election> shown, Outcome outcome) {
         PrintWriter out = spec.commandLine().getOut();
         String separator = "";
         for (Election election : shown) {
             if (isJson) {
-                out.println(json.of(election));
+                out.println(json.of(election, outcome));
             } else if (isList) {
                 out.println(ElectionText.title(election));
             } else {
@@ -220,18 +232,28 @@ public final class ExplainCommand implements Callable<Integer> {
         out.flush();
     }
 
-    private int draw(Election election) {
+    private Outcome draw(Election election) {
         Path file = svg;
         if (file == null) {
-            return ExitCode.OK;
+            return Outcome.DONE;
         }
         try {
             Files.writeString(file, Timeline.of(election), StandardCharsets.UTF_8);
-            return ExitCode.OK;
+            return Outcome.DONE;
         } catch (IOException e) {
             note(file.toString(), "cannot be written: " + e);
-            return ExitCode.USAGE;
+            return Outcome.NOT_DONE;
         }
+    }
+
+    /** Ends a run that has nothing to show. */
+    private Outcome conclude(Outcome outcome, String source, String text) {
+        if (isJson) {
+            spec.commandLine().getOut().println(json.note(source, text, outcome));
+        } else {
+            note(source, text);
+        }
+        return outcome;
     }
 
     private void note(String source, String text) {

@@ -1,5 +1,6 @@
 package io.matriarch.cli.explain;
 
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.backup.history.SessionExplanation;
 import io.matriarch.backup.history.SessionLookup;
 import io.matriarch.server.history.SessionClient;
@@ -20,7 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class SessionJson {
     private SessionJson() {}
 
-    static String of(SessionLookup.Result result) {
+    static String of(SessionLookup.Result result, Outcome outcome) {
         SessionExplanation explanation = new SessionExplanation(result);
         SessionHistory history = result.history();
         ObjectNode root = JsonNodeFactory.instance
@@ -70,7 +71,7 @@ final class SessionJson {
                 .put("searchedFromZxid", history.searchedFrom().toString())
                 .put("searchedToZxid", history.searchedTo().toString());
         explanation.unknown().forEach(root.putArray("unknown")::add);
-        return root.toString();
+        return root.put(Outcome.FIELD, outcome.id()).toString();
     }
 
     private static void putMark(ObjectNode root, String name, @Nullable Mark mark) {

@@ -138,7 +138,7 @@ class LeaderCommandTest {
 
             stuck.resign();
 
-            await().until(() -> leader(servers, "/race") == 0 && out.toString().contains("a:1 is stuck"));
+            await().until(() -> leader(servers, "/race") == 1 && out.toString().contains("a:1 is stuck"));
             leader(servers, "/");
             leader(servers, "/race", "--json");
             assertThat(out.toString()).contains("(stuck)", "\"stuckSince\":\"2");

@@ -75,9 +75,9 @@ class VerifyCommandTest {
     @Test
     void theLeadersDigestsAloneAreNotEqual() throws Exception {
         try (FakeLeader leader = FakeLeader.of(history(), List.of(inform(new DataTree(), 1, "/a", 0)))) {
-            assertThat(verify("--config", leader.config(directory), "--for", 1)).isZero();
+            assertThat(verify("--config", leader.config(directory), "--for", 1)).isEqualTo(2);
             assertThat(out.toString())
-                    .contains("no client address is known", "leader consistent")
+                    .contains("no client address is known", "not verified")
                     .doesNotContain("equal at");
         }
     }

@@ -153,8 +153,8 @@ class VerifyFollowTest {
     @Test
     void silenceBeyondTheTimeout_isNotALostLeader() throws Exception {
         try (FakeLeader leader = new FakeLeader(staying(2, List.of(DIFF), create(2, 1, 0)));
-                BackgroundVerify run =
-                        new BackgroundVerify("--config", leader.config(directory), "--for", "2s", "--timeout", "1s")) {
+                BackgroundVerify run = new BackgroundVerify(
+                        "--config", leader.config(directory), "--for", "2s", "--timeout", "1s", "--leader-only")) {
             assertThat(run.awaitExit()).as("%s", run).isZero();
             assertThat(run.all("disconnected")).isEmpty();
         }

@@ -119,8 +119,8 @@ class VerifySecuredEnsembleTest {
         String port = settings.substring(settings.lastIndexOf(':') + 1).strip();
         assertThat(verify(settings.replaceAll(";127.0.0.1:\\d+", "") + "clientPort=" + port))
                 .as(out.toString())
-                .isZero();
-        assertThat(out.toString()).containsOnlyOnce(port + " equal").contains("equal on only 1 of 2 servers");
+                .isEqualTo(2);
+        assertThat(out.toString()).containsOnlyOnce(port + " equal").contains("not verified", "only 1 of 2 servers");
     }
 
     @Test
@@ -128,8 +128,8 @@ class VerifySecuredEnsembleTest {
         String port = settings.substring(settings.lastIndexOf(':') + 1).strip();
         assertThat(verify(settings.replaceFirst(";127.0.0.1:\\d+", ";localhost:" + port)))
                 .as(out.toString())
-                .isZero();
-        assertThat(out.toString()).contains("equal on only 1 of 2 servers");
+                .isEqualTo(2);
+        assertThat(out.toString()).contains("not verified", "only 1 of 2 servers");
     }
 
     @Test

@@ -1,0 +1,98 @@
+package io.matriarch.admin.restart;
+
+import static io.matriarch.admin.discovery.Reports.apache;
+import static io.matriarch.admin.discovery.Reports.ensemble;
+import static io.matriarch.admin.discovery.Reports.following;
+import static io.matriarch.admin.discovery.Reports.leading;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.matriarch.admin.discovery.EnsembleReport;
+import io.matriarch.admin.discovery.OwnView;
+import io.matriarch.admin.discovery.ServerReport;
+import io.matriarch.admin.report.Outcome;
+import io.matriarch.admin.status.EnsembleWarnings;
+import io.matriarch.core.quorum.Configuration;
+import io.matriarch.wire.EnsembleId;
+import io.matriarch.wire.election.PeerState;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Tests the verdicts about servers that disagree about their ensemble, or do not report it. */
+class DifferingViewsTest {
+    private static final long ZXID = 0x5_0000_2000L;
+
+    @Test
+    void voterWithMoreVotersInItsFile_countsOnlyWithAQuorumOfThose() {
+        EnsembleReport report = ensemble(listing(following(1, ZXID), 5), following(2, ZXID), leading(3, ZXID));
+
+        assertThat(stop(report, 2).outcome()).isEqualTo(Outcome.NOT_DONE);
+        assertThat(stop(report, 2).reason()).contains("server 1 lists the voters [1, 2, 3, 4, 5]");
+        assertThat(stop(report, 1).outcome()).isEqualTo(Outcome.DONE);
+        assertThat(EnsembleWarnings.of(report, null)).singleElement().asString().startsWith("server 1 lists");
+    }
+
+    @Test
+    void voterThatIsAddedByRollingRestart_isNeededByThoseThatListIt() {
+        EnsembleReport report = ensemble(
+                listing(following(1, ZXID), 4), following(2, ZXID), leading(3, ZXID), listing(following(4, ZXID), 4));
+        assertThat(stop(report, 2).outcome()).isEqualTo(Outcome.DONE);
+
+        EnsembleReport reduced =
+                ensemble(listing(following(1, ZXID), 4), leading(3, ZXID), listing(following(4, ZXID), 4));
+        assertThat(stop(reduced, 4).isSafe()).isFalse();
+    }
+
+    @Test
+    void followerOfAnotherEnsemble_isNotPartOfTheQuorum() {
+        EnsembleReport report = ensemble(
+                of(following(1, ZXID), 0x7000_0000_0000_0001L), of(following(2, ZXID), 1), of(leading(3, ZXID), 1));
+
+        assertThat(stop(report, 2).outcome()).isEqualTo(Outcome.UNKNOWN);
+        assertThat(RestartPlan.obstacles(report))
+                .singleElement()
+                .asString()
+                .contains("zk1:2181", "different ensembles");
+        assertThat(EnsembleWarnings.outcome(report, EnsembleWarnings.of(report, null)))
+                .isEqualTo(Outcome.NOT_DONE);
+    }
+
+    @Test
+    void twoLeaders_makeEveryStopUnknown() {
+        assertThat(stop(ensemble(following(1, ZXID), leading(2, ZXID), leading(3, ZXID)), 1)
+                        .outcome())
+                .isEqualTo(Outcome.UNKNOWN);
+    }
+
+    /** They may be three of five. */
+    @Test
+    void listedServersWithoutAMembership_areNotAssumedToBeAll() {
+        EnsembleReport report = new EnsembleReport(
+                List.of(
+                        apache(1, PeerState.FOLLOWING, "3.9.5", ZXID),
+                        apache(2, PeerState.FOLLOWING, "3.9.5", ZXID),
+                        apache(3, PeerState.LEADING, "3.9.5", ZXID)),
+                null);
+
+        assertThat(stop(report, 1).outcome()).isEqualTo(Outcome.UNKNOWN);
+        assertThat(RestartPlan.obstacles(report)).containsExactly(SafeToStop.UNKNOWN_MEMBERS);
+        assertThat(EnsembleWarnings.outcome(report, EnsembleWarnings.of(report, null)))
+                .isEqualTo(Outcome.UNKNOWN);
+    }
+
+    private static SafeToStop stop(EnsembleReport report, long sid) {
+        return SafeToStop.of(report, report.server(sid));
+    }
+
+    private static ServerReport listing(ServerReport server, int voters) {
+        String lines = IntStream.rangeClosed(1, voters)
+                .mapToObj(sid -> "server." + sid + "=zk" + sid + ":1:2")
+                .collect(Collectors.joining("\n"));
+        return server.withView(new OwnView(EnsembleId.NONE, Configuration.parse(lines), 0));
+    }
+
+    private static ServerReport of(ServerReport server, long ensembleId) {
+        return server.withView(new OwnView(new EnsembleId(ensembleId), null, 0));
+    }
+}
