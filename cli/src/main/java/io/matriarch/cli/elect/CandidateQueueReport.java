@@ -190,6 +190,7 @@ final class CandidateQueueReport {
         ObjectNode node =
                 JsonNodeFactory.instance.objectNode().put("at", now.toString()).put("path", path);
         addState(node, view.state(), leadsSince);
+        node.put(Outcome.FIELD, view.outcome().id());
         ArrayNode candidates = node.putArray("line");
         List<CandidateZnode> line = view.state().queue().candidates();
         for (CandidateZnode member : line) {
@@ -209,6 +210,6 @@ final class CandidateQueueReport {
         if (below != null) {
             below.addTo(node);
         }
-        return node.put(Outcome.FIELD, view.outcome().id());
+        return node;
     }
 }
