@@ -16,7 +16,7 @@ import java.util.zip.Adler32;
  * Changes what a server wrote while it is down: a record of a transaction log with its checksum made right again (DISK-2.1), so that a
  * server which starts on it believes it; or just some bytes. For tests of the checks alone.
  */
-final class LogTampering {
+public final class LogTampering {
     private static final int HEADER_BYTES = 16;
     private static final int RECORD_PREFIX_BYTES = 12;
     private static final int TIME_IN_PAYLOAD = 20;
@@ -25,7 +25,7 @@ final class LogTampering {
     private LogTampering() {}
 
     /** In each record that holds {@code text}, puts {@code other}, of the same length in bytes, in its place. */
-    static void replace(Path version2, String text, String other) throws IOException {
+    public static void replace(Path version2, String text, String other) throws IOException {
         byte[] sought = text.getBytes(StandardCharsets.UTF_8);
         byte[] put = other.getBytes(StandardCharsets.UTF_8);
         if (sought.length != put.length) {
@@ -59,7 +59,7 @@ final class LogTampering {
     }
 
     /** Takes the last transaction away, as if it had never come. */
-    static void cutLast(Path version2) throws IOException {
+    public static void cutLast(Path version2) throws IOException {
         try (Stream<Path> files = Files.list(version2)) {
             Path log = files.filter(file -> file.getFileName().toString().startsWith("log."))
                     .max(Comparator.comparing(

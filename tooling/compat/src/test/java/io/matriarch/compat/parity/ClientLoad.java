@@ -19,7 +19,7 @@ import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 
 /** The application of a trial: a light load at every member, and sessions with ephemeral znodes that may use any member. Thread-safe. */
-final class ClientLoad implements AutoCloseable {
+public final class ClientLoad implements AutoCloseable {
     private static final int SMALL_BYTES = 100;
     private static final int LARGE_KILOBYTES = 100;
     private static final Duration BURST_TIMEOUT = Duration.ofSeconds(4);
@@ -39,7 +39,7 @@ final class ClientLoad implements AutoCloseable {
     private final StaleReadCounter staleAtLeader = new StaleReadCounter();
     private String announced = "/";
 
-    ClientLoad(TrialEnsemble ensemble) {
+    public ClientLoad(TrialEnsemble ensemble) {
         this.ensemble = ensemble;
     }
 

@@ -8,15 +8,17 @@ import static io.matriarch.compat.parity.EventParameter.FOR;
 import static io.matriarch.compat.parity.EventParameter.KB;
 import static io.matriarch.compat.parity.EventParameter.KBIT;
 import static io.matriarch.compat.parity.EventParameter.MILLIS;
+import static io.matriarch.compat.parity.EventParameter.MISTAKE;
 import static io.matriarch.compat.parity.EventParameter.ORDER;
 import static io.matriarch.compat.parity.EventParameter.PROBE;
 import static io.matriarch.compat.parity.EventParameter.REPLY;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 
 /** The things that operators and their platforms do, each with the names of its parameters. {@link EventParameter} has their values. */
-enum EventKind {
+public enum EventKind {
     /** SIGKILL, and a start after some time. */
     KILL(AT, FOR),
     /** SIGKILL, and a start only after the step's other events, once the others serve. The step does not finish if they never do. */
@@ -50,7 +52,18 @@ enum EventKind {
     /** Sends large writes to the leader. */
     BURST(KB),
     /** Leaves the ensemble alone. */
-    IDLE(FOR);
+    IDLE(FOR),
+    /** Restarts a server with a wrong {@code zoo.cfg}. This event and the following ones last until the end of the sequence. */
+    MISCONFIGURE(AT, MISTAKE),
+    /** Restarts all servers with empty disks and without server lines, as after scaling a deployment of one server. */
+    SEPARATE,
+    /** Makes one server's copy of a protected znode differ from the other copies. */
+    CORRUPT(AT),
+    /** Omits a member from the operator's list of servers. */
+    UNLIST(AT);
+
+    /** The events that only {@link SequenceGenerator#generateWithMistakes} draws. */
+    static final Set<EventKind> MISTAKES = Set.of(MISCONFIGURE, SEPARATE, CORRUPT, UNLIST);
 
     @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
     private final List<EventParameter> parameters;

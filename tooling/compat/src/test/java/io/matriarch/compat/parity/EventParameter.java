@@ -23,7 +23,9 @@ enum EventParameter {
     /** The name server's reaction to a query. */
     REPLY("servfail|nxdomain|none"),
     /** The total size of the writes. */
-    KB("\\d{1,5}");
+    KB("\\d{1,5}"),
+    /** A {@link Mistake} in {@code zoo.cfg}. */
+    MISTAKE("observer|standalone|more-members|no-peers|connection-limit|whitelist");
 
     private final String pattern;
 

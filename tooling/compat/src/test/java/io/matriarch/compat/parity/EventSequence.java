@@ -9,8 +9,8 @@ import java.util.stream.Stream;
  * A topology and the steps that run on it, printed as {@code TOPOLOGY: EVENT + EVENT; EVENT}. The events of a step overlap. The next step
  * starts when all servers serve again.
  */
-record EventSequence(Topology topology, List<List<OperatorEvent>> steps) {
-    static EventSequence parse(String text) {
+public record EventSequence(Topology topology, List<List<OperatorEvent>> steps) {
+    public static EventSequence parse(String text) {
         String[] parts = text.split(":", 2);
         List<List<OperatorEvent>> steps = Stream.of((parts.length == 2 ? parts[1] : "").split(";"))
                 .filter(step -> !step.isBlank())

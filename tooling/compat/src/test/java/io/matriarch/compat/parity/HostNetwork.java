@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * The network of one trial. Each host is a network namespace, and the generator's own namespace is their router. Clients reach a host
  * directly. Packets between hosts pass {@code link_emulator.c}. Host H of network N has the addresses 10.N.H.*. Thread-safe.
  */
-final class HostNetwork implements AutoCloseable {
+public final class HostNetwork implements AutoCloseable {
     static final int MAX_HOSTS = 8;
 
     /** The kernel removes a namespace some time after its deletion, so a number is not used again soon. */
@@ -33,6 +33,7 @@ final class HostNetwork implements AutoCloseable {
     private final Map<Integer, Integer> lastAddressBytes = new ConcurrentHashMap<>();
     private final List<String> formerAddresses = new ArrayList<>();
     private final List<Impairment> impairments = new CopyOnWriteArrayList<>();
+    private volatile long lastChangeNanos = System.nanoTime();
 
     /**
      * A fault of the directions that {@code affects} selects by the ids of sender and receiver.
@@ -56,11 +57,11 @@ final class HostNetwork implements AutoCloseable {
         configureLinks();
     }
 
-    static String name(int id) {
+    public static String name(int id) {
         return "zk" + id + ".parity.test";
     }
 
-    String nameServerAddress() {
+    public String nameServerAddress() {
         return "10." + number + ".0.53";
     }
 
@@ -125,13 +126,20 @@ final class HostNetwork implements AutoCloseable {
     }
 
     void impair(Impairment impairment) {
+        lastChangeNanos = System.nanoTime();
         impairments.add(impairment);
         configureLinks();
     }
 
     void repair(Impairment impairment) {
+        lastChangeNanos = System.nanoTime();
         impairments.remove(impairment);
         configureLinks();
+    }
+
+    /** Returns whether no link was impaired or repaired since then. */
+    public boolean isUnchangedSince(long nanos) {
+        return lastChangeNanos - nanos < 0;
     }
 
     /** Returns whether packets are dropped in either direction. */

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  *
  * @param values one for each of the kind's parameters, in their order
  */
-record OperatorEvent(EventKind kind, List<String> values) {
+public record OperatorEvent(EventKind kind, List<String> values) {
     static OperatorEvent parse(String text) {
         for (EventKind kind : EventKind.values()) {
             String syntax = kind.parameters().stream()
@@ -32,6 +32,19 @@ record OperatorEvent(EventKind kind, List<String> values) {
         }
         throw new IllegalArgumentException("Unknown event '" + text.strip() + "': expected one of "
                 + Stream.of(EventKind.values()).map(EventKind::label).toList());
+    }
+
+    public boolean changesMembers() {
+        return kind == EventKind.GROW || kind == EventKind.SHRINK;
+    }
+
+    /** Returns whether the event can change a server's data other than by replication. */
+    public boolean changesDisks() {
+        return switch (kind) {
+            case REPLACE_DISK, GROW, MISCONFIGURE, SEPARATE, CORRUPT -> true;
+            case ROLL -> text(EventParameter.DISK).equals("new");
+            default -> false;
+        };
     }
 
     boolean has(EventParameter parameter) {

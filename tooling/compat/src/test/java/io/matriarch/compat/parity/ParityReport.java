@@ -5,6 +5,7 @@ import io.matriarch.compat.parity.ParityComparison.Judgment;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
@@ -83,7 +84,7 @@ final class ParityReport {
                     spread(Attempt::candidate, outcome)));
         }
         lines.add(format("%n%-15s %s", "event", counts));
-        for (EventKind kind : EventKind.values()) {
+        for (EventKind kind : EnumSet.complementOf(EnumSet.copyOf(EventKind.MISTAKES))) {
             List<Judgment> judgments = comparisons.stream()
                     .filter(comparison ->
                             EventSequence.parse(first(comparison).candidate().sequence()).events().stream()

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * cheap topologies, and pairs in which the second event hits a server that the quorum needs because of the first. Some sequences
  * start with a round trip of the membership, because servers remember former members.
  */
-final class SequenceGenerator {
+public final class SequenceGenerator {
     private static final String ALONE =
             "roll:9 resize:4 kill:2 stop:1 freeze:2 restart:1 reset-link:1 cut-link:2 slow-link:1 slow-disk:1 replace-disk:2"
                     + " change-address:2 dns-outage:1 idle:1";
@@ -19,6 +19,17 @@ final class SequenceGenerator {
     private static final String DURING_CONDITION =
             "reset-link:7 kill:5 stop:3 restart:1 freeze:1 cut-link:1 replace-disk:1 change-address:1 roll:1 resize:1";
     private static final String DURING_RETURN = "die:8 stop:1 cut-link:1 freeze:1 none:2";
+
+    private static final List<String> MISTAKES = List.of(
+            "observer",
+            "corrupt",
+            "separate",
+            "no-peers",
+            "connection-limit",
+            "more-members",
+            "whitelist",
+            "standalone",
+            "unlist");
 
     private static final int MIN_EVENTS = 2;
     private static final int ENOUGH_EVENTS = 4;
@@ -42,6 +53,34 @@ final class SequenceGenerator {
 
     static EventSequence generate(long seed) {
         return new SequenceGenerator(seed).sequence();
+    }
+
+    /**
+     * Returns the steps of {@link #generate} without TLS, and then a mistake, which an outage may follow. Consecutive seeds take all
+     * mistakes in turn.
+     */
+    public static EventSequence generateWithMistakes(long seed) {
+        SequenceGenerator generator = new SequenceGenerator(seed);
+        List<List<OperatorEvent>> steps = new ArrayList<>(generator.sequence().steps());
+        steps.addAll(generator.mistake(MISTAKES.get(Math.floorMod(seed, MISTAKES.size()))));
+        return new EventSequence(generator.topology.withoutTls(), List.copyOf(steps));
+    }
+
+    private List<List<OperatorEvent>> mistake(String kind) {
+        if (kind.equals("separate")) {
+            return List.of(List.of(OperatorEvent.parse("separate()")));
+        }
+        String target = draw("leader:1 follower:2 other:1").replace("other", voters == 2 ? "follower" : "other");
+        List<OperatorEvent> step = new ArrayList<>(List.of(
+                kind.equals("corrupt") || kind.equals("unlist")
+                        ? event(kind, target, "")
+                        : OperatorEvent.parse("misconfigure(at=" + target + ",mistake=" + kind + ")")));
+        if (!kind.equals("unlist") && random.nextInt(3) == 0) {
+            step.add(event("unlist", target, ""));
+        }
+        return kind.equals("unlist") || random.nextBoolean()
+                ? List.of(step, List.of(event(draw("kill:2 freeze:1 cut-link:1"), target, "12")))
+                : List.of(step);
     }
 
     private EventSequence sequence() {

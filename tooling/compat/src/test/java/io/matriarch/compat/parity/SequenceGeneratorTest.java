@@ -47,8 +47,11 @@ class SequenceGeneratorTest {
     @Test
     void seedsCoverEachEvent_aloneAndInPairs() {
         assertThat(kindsInSteps(step -> step.size() == 1))
-                .containsAll(EnumSet.complementOf(EnumSet.of(EventKind.BURST, EventKind.DIE)));
-        assertThat(kindsInSteps(step -> step.size() > 1)).containsAll(EnumSet.complementOf(EnumSet.of(EventKind.IDLE)));
+                .isSubsetOf(ordinaryKindsExcept())
+                .containsAll(ordinaryKindsExcept(EventKind.BURST, EventKind.DIE));
+        assertThat(kindsInSteps(step -> step.size() > 1))
+                .isSubsetOf(ordinaryKindsExcept())
+                .containsAll(ordinaryKindsExcept(EventKind.IDLE));
     }
 
     @ParameterizedTest
@@ -94,6 +97,39 @@ class SequenceGeneratorTest {
         assertThat(sequences)
                 .allMatch(sequence ->
                         sequence.events().size() >= 2 && sequence.events().size() <= 7);
+    }
+
+    @Test
+    void mistakesFollowTheOrdinarySteps() {
+        for (long seed = 1; seed <= 200; seed++) {
+            EventSequence sequence = SequenceGenerator.generateWithMistakes(seed);
+            List<List<OperatorEvent>> ordinary =
+                    SequenceGenerator.generate(seed).steps();
+            assertThat(sequence.steps().subList(0, ordinary.size())).isEqualTo(ordinary);
+            assertThat(sequence.steps().get(ordinary.size()))
+                    .allMatch(event -> EventKind.MISTAKES.contains(event.kind()));
+            assertThat(EventSequence.parse(sequence.toString())).isEqualTo(sequence);
+        }
+    }
+
+    @Test
+    void nineConsecutiveSeeds_coverEachMistake() {
+        List<OperatorEvent> events = LongStream.range(-4, 5)
+                .mapToObj(SequenceGenerator::generateWithMistakes)
+                .flatMap(sequence -> sequence.events().stream())
+                .toList();
+        assertThat(events.stream().map(OperatorEvent::kind)).containsAll(EventKind.MISTAKES);
+        assertThat(events.stream()
+                        .filter(event -> event.has(EventParameter.MISTAKE))
+                        .map(event -> Mistake.parse(event.text(EventParameter.MISTAKE))))
+                .containsAll(EnumSet.complementOf(EnumSet.of(Mistake.CORRUPT_ZNODE, Mistake.UNLISTED)));
+    }
+
+    private static Set<EventKind> ordinaryKindsExcept(EventKind... kinds) {
+        Set<EventKind> ordinary = EnumSet.allOf(EventKind.class);
+        ordinary.removeAll(EventKind.MISTAKES);
+        List.of(kinds).forEach(ordinary::remove);
+        return ordinary;
     }
 
     private Set<EventKind> kindsInSteps(Predicate<List<OperatorEvent>> selection) {

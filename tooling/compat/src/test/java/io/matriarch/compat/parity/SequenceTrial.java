@@ -16,7 +16,6 @@ import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.apache.zookeeper.KeeperException;
 
 /** Runs one sequence on one product, from empty disks. A step after which the service does not return is the last. */
@@ -58,7 +57,7 @@ final class SequenceTrial {
             values.clear();
         }
         timeline.note(values + " " + cost);
-        keepLogs(directory);
+        timeline.keepWithLogs(directory, logs);
         ChildProcesses.delete(directory.toFile());
         return new TrialResult(
                 name,
@@ -153,21 +152,5 @@ final class SequenceTrial {
             return leader.get().isPresent();
         });
         return leader.get();
-    }
-
-    /** Copies the logs and configuration files of the servers that ran. */
-    private void keepLogs(Path directory) throws IOException {
-        ChildProcesses.delete(logs.toFile());
-        timeline.writeTo(logs);
-        try (Stream<Path> files = Files.walk(directory, 2)) {
-            for (Path file : files.filter(path -> path.getFileName().toString().matches(".*\\.log|zoo\\.cfg.*"))
-                    .toList()) {
-                if (Files.exists(file.resolveSibling("server.log"))) {
-                    Path copy = logs.resolve(directory.relativize(file));
-                    Files.createDirectories(copy.getParent());
-                    Files.copy(file, copy);
-                }
-            }
-        }
     }
 }

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  *
  * @param launcher the {@code bin/matriarch} of an unpacked tarball, or empty for ZooKeeper
  */
-record ServerBuild(String name, Optional<Path> launcher, List<String> jvmFlags) {
+public record ServerBuild(String name, Optional<Path> launcher, List<String> jvmFlags) {
     static final String REFERENCE = "zookeeper";
 
     private static final String FIRST_TIER_ONLY = "-XX:TieredStopAtLevel=1";
@@ -41,7 +41,7 @@ record ServerBuild(String name, Optional<Path> launcher, List<String> jvmFlags) 
     }
 
     /** Returns Matriarch with the defaults of its launcher, after creating the class archive that a first start would create. */
-    static ServerBuild matriarch(String name, Path launcher) {
+    public static ServerBuild matriarch(String name, Path launcher) {
         String command = ProcessCommand.of(launcher.toString(), "server")
                 .withJavaHome()
                 .env("MATRIARCH_DRY_RUN", "true")
@@ -58,7 +58,7 @@ record ServerBuild(String name, Optional<Path> launcher, List<String> jvmFlags) 
     }
 
     /** Returns a copy whose JVM compiles little. The servers need less CPU time, but not that of production. */
-    ServerBuild withLightJit() {
+    public ServerBuild withLightJit() {
         List<String> light = launcher.isPresent() ? LIGHT_MATRIARCH : LIGHT_ZOOKEEPER;
         return new ServerBuild(
                 name, launcher, Stream.concat(jvmFlags.stream(), light.stream()).toList());

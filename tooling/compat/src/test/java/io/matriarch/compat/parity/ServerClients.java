@@ -11,6 +11,8 @@ import org.apache.zookeeper.ZooKeeper;
 
 /** The writer and the reader that stay at one server. They have separate sessions, so that a read never waits for a write. Thread-safe. */
 final class ServerClients implements AutoCloseable {
+    static final int CONNECTIONS = 2;
+
     private final ServerHost host;
     private final WriteLedger ledger;
     private final ClientSession writer;

@@ -17,11 +17,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
 /** One server on its own host, with its own disk, host name and resolver. Overlapping events may call it concurrently. */
-final class ServerHost {
-    static final int CLIENT_PORT = 2181;
+public final class ServerHost {
+    public static final int CLIENT_PORT = 2181;
     static final int SECURE_PORT = 2281;
 
     /** The time that the start of a JVM may take. */
@@ -53,6 +54,9 @@ final class ServerHost {
     private volatile CompletableFuture<Void> startup = new CompletableFuture<>();
     private volatile long startNanos;
 
+    /** The time since which the process certainly cannot respond. Unlike the state, it is set after a signal has taken effect. */
+    private volatile OptionalLong absentSinceNanos = OptionalLong.of(System.nanoTime());
+
     ServerHost(ServerProcess process, HostNetwork network, Path faultLibrary, Timeline timeline) throws IOException {
         this.process = process;
         this.network = network;
@@ -61,7 +65,7 @@ final class ServerHost {
         slowDisk(0);
     }
 
-    int id() {
+    public int id() {
         return process.sid();
     }
 
@@ -69,7 +73,7 @@ final class ServerHost {
         return process.directory();
     }
 
-    InetSocketAddress address(int port) {
+    public InetSocketAddress address(int port) {
         return new InetSocketAddress(network.address(id()), port);
     }
 
@@ -91,7 +95,12 @@ final class ServerHost {
         return hasStarted() || (isRunning() && System.nanoTime() - startNanos > STARTUP_ALLOWANCE.toNanos());
     }
 
-    synchronized void start() {
+    /** Returns whether the process was dead or frozen for the whole time since then. */
+    public boolean isAbsentSince(long nanos) {
+        return absentSinceNanos.stream().anyMatch(since -> since - nanos <= 0);
+    }
+
+    public synchronized void start() {
         if (state != State.STOPPED) {
             return;
         }
@@ -103,6 +112,7 @@ final class ServerHost {
         List<String> wrapper = new ArrayList<>(network.wrapper(id()));
         wrapper.addAll(List.of("unshare", "--mount", "--uts", "sh", "-c", AS_OWN_HOST, name));
         wrapper.addAll(disk.words());
+        absentSinceNanos = OptionalLong.empty();
         process.startWithWrapper(wrapper);
         startNanos = System.nanoTime();
         resources.follow(process.pid());
@@ -114,7 +124,7 @@ final class ServerHost {
     }
 
     /** Sends SIGTERM, and SIGKILL after ten seconds. */
-    synchronized void stop() {
+    public synchronized void stop() {
         thaw();
         if (state == State.RUNNING) {
             resources.sample();
@@ -124,6 +134,7 @@ final class ServerHost {
             } catch (IllegalStateException killed) {
                 timeline.note("server " + id() + " did not exit, and was killed");
             }
+            absentSinceNanos = OptionalLong.of(System.nanoTime());
         }
     }
 
@@ -132,18 +143,21 @@ final class ServerHost {
             resources.sample();
             enter(State.STOPPED, process.isAlive() ? "gets SIGKILL" : "had exited by itself");
             process.kill();
+            absentSinceNanos = OptionalLong.of(System.nanoTime());
         }
     }
 
     synchronized void freeze() {
         if (state == State.RUNNING && process.isAlive()) {
             process.pause();
+            absentSinceNanos = OptionalLong.of(System.nanoTime());
             enter(State.FROZEN, "is frozen");
         }
     }
 
     synchronized void thaw() {
         if (state == State.FROZEN) {
+            absentSinceNanos = OptionalLong.empty();
             process.resume();
             enter(State.RUNNING, "continues");
         }

@@ -14,8 +14,8 @@ import java.nio.file.Path;
  *
  * @param directory is in memory, so that the trials and other users of the machine do not delay each other's fsyncs
  */
-record SharedFixtures(Path directory, TlsSetup tls) {
-    static SharedFixtures create() throws IOException {
+public record SharedFixtures(Path directory, TlsSetup tls) {
+    public static SharedFixtures create() throws IOException {
         Path directory = ChildProcesses.temporaryDirectory(Path.of("/dev/shm"), "parity");
         // /dev/shm may forbid executables.
         Path programs = ChildProcesses.temporaryDirectory("parity");

@@ -11,7 +11,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiPredicate;
 
 /** Runs the overlapping events of one step, with the roles that the servers have at its start. */
-final class StepPlayer {
+public final class StepPlayer {
     /** The time between the starts of two events. It outlasts the JVM's DNS cache. */
     private static final int OFFSET_MILLIS = 1_200;
 
@@ -25,7 +25,7 @@ final class StepPlayer {
     private final Map<String, ServerHost> roles = new HashMap<>();
     private final List<ServerHost> dead = new CopyOnWriteArrayList<>();
 
-    StepPlayer(TrialEnsemble ensemble, ClientLoad load, Timeline timeline, ServerHost leader) {
+    public StepPlayer(TrialEnsemble ensemble, ClientLoad load, Timeline timeline, ServerHost leader) {
         this.ensemble = ensemble;
         this.load = load;
         this.timeline = timeline;
@@ -45,7 +45,7 @@ final class StepPlayer {
     }
 
     /** Waits until all events have ended, and returns whether their rollouts finished. */
-    boolean play(List<OperatorEvent> step) {
+    public boolean play(List<OperatorEvent> step) {
         List<CompletableFuture<Boolean>> running = new ArrayList<>();
         for (OperatorEvent event : step) {
             if (event.kind() == EventKind.BURST) {
@@ -117,6 +117,16 @@ final class StepPlayer {
                         () -> ensemble.nameServer().replyWith(NameServer.Reply.NORMAL));
             case BURST -> load.sendBurst(target, event.number(EventParameter.KB));
             case IDLE -> hold(event, () -> {}, () -> {});
+            case MISCONFIGURE ->
+                target.restart(() -> ensemble.misconfigure(target, Mistake.parse(event.text(EventParameter.MISTAKE))));
+            case SEPARATE ->
+                ensemble.members()
+                        .forEach(host -> host.restart(() -> {
+                            host.replaceDisk();
+                            ensemble.misconfigure(host, Mistake.STANDALONE);
+                        }));
+            case CORRUPT -> ProtectedZnode.corrupt(ensemble, target);
+            case UNLIST -> ensemble.addMistake(target, Mistake.UNLISTED);
             case ROLL -> {
                 return rollouts.roll(
                         rollouts.order(leader, event.text(EventParameter.ORDER).equals("leader-first")),

@@ -1,14 +1,16 @@
 package io.matriarch.compat.parity;
 
+import io.matriarch.harness.ensemble.ChildProcesses;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 
 /** The record of what the generator did and saw in one trial, with the same clock as the server logs. Thread-safe. */
-final class Timeline {
+public final class Timeline {
     static final String FILE = "timeline.log";
 
     private final StringBuilder lines = new StringBuilder();
@@ -21,11 +23,27 @@ final class Timeline {
         }
     }
 
-    synchronized void note(String text) {
+    public synchronized void note(String text) {
         lines.append(Instant.now().truncatedTo(ChronoUnit.MILLIS) + " " + text + "\n");
     }
 
-    synchronized void writeTo(Path directory) throws IOException {
+    private synchronized void writeTo(Path directory) throws IOException {
         Files.writeString(Files.createDirectories(directory).resolve(FILE), lines.toString());
+    }
+
+    /** Replaces {@code logs} with this record, and the logs and configuration files of the servers that ran in {@code directory}. */
+    public void keepWithLogs(Path directory, Path logs) throws IOException {
+        ChildProcesses.delete(logs.toFile());
+        writeTo(logs);
+        try (Stream<Path> files = Files.walk(directory, 2)) {
+            for (Path file : files.filter(path -> path.getFileName().toString().matches(".*\\.log|zoo\\.cfg.*"))
+                    .toList()) {
+                if (Files.exists(file.resolveSibling("server.log"))) {
+                    Path copy = logs.resolve(directory.relativize(file));
+                    Files.createDirectories(copy.getParent());
+                    Files.copy(file, copy);
+                }
+            }
+        }
     }
 }

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  * @param latencyMillis the one-way delay between any two servers
  * @param isDynamic whether the membership changes by {@code reconfig}, and not by editing {@code zoo.cfg}
  */
-record Topology(int voters, int observers, Tls tls, int tickMillis, int latencyMillis, boolean isDynamic) {
+public record Topology(int voters, int observers, Tls tls, int tickMillis, int latencyMillis, boolean isDynamic) {
     static final int MIN_VOTERS = 2;
     static final int MAX_VOTERS = 6;
     static final int SYNC_LIMIT = 5;
@@ -20,7 +20,7 @@ record Topology(int voters, int observers, Tls tls, int tickMillis, int latencyM
             "voters=([2-6]) observers=([0-2]) tls=(none|quorum|all) tick=(\\d+) latency=(\\d+) members=(zoo\\.cfg|reconfig)");
 
     /** The connections that use TLS. */
-    enum Tls {
+    public enum Tls {
         NONE,
         QUORUM,
         ALL
@@ -41,8 +41,12 @@ record Topology(int voters, int observers, Tls tls, int tickMillis, int latencyM
     }
 
     /** Returns the time after which an operator gives up waiting. It outlasts {@code initLimit} and {@code syncLimit} together. */
-    Duration recoveryTimeout() {
+    public Duration recoveryTimeout() {
         return Duration.ofMillis(20_000 + 15L * tickMillis);
+    }
+
+    Topology withoutTls() {
+        return new Topology(voters, observers, Tls.NONE, tickMillis, latencyMillis, isDynamic);
     }
 
     @Override

@@ -11,15 +11,18 @@ import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.stream.Stream;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
 
 /** The hosts of one trial, the membership that the operator intends, and the {@code zoo.cfg} that both products get. Thread-safe. */
-final class TrialEnsemble implements AutoCloseable {
-    static final String ADMINISTRATOR = "super:parity";
+public final class TrialEnsemble implements AutoCloseable {
+    public static final String ADMINISTRATOR = "super:parity";
 
     private final SharedFixtures fixtures;
     private final Topology topology;
@@ -28,8 +31,10 @@ final class TrialEnsemble implements AutoCloseable {
     private final List<ServerHost> hosts = new ArrayList<>();
     private final Set<Integer> observers = new HashSet<>();
     private final Set<Integer> memberIds = new ConcurrentSkipListSet<>();
+    private final Map<ServerHost, Set<Mistake>> mistakes = new ConcurrentHashMap<>();
 
-    TrialEnsemble(SharedFixtures fixtures, ServerBuild build, Topology topology, Path directory, Timeline timeline)
+    public TrialEnsemble(
+            SharedFixtures fixtures, ServerBuild build, Topology topology, Path directory, Timeline timeline)
             throws IOException, GeneralSecurityException {
         this.fixtures = fixtures;
         this.topology = topology;
@@ -51,11 +56,11 @@ final class TrialEnsemble implements AutoCloseable {
         members().forEach(this::configure);
     }
 
-    Topology topology() {
+    public Topology topology() {
         return topology;
     }
 
-    HostNetwork network() {
+    public HostNetwork network() {
         return network;
     }
 
@@ -68,20 +73,20 @@ final class TrialEnsemble implements AutoCloseable {
         return hosts;
     }
 
-    List<ServerHost> members() {
+    public List<ServerHost> members() {
         return memberIds.stream().map(id -> hosts.get(id - 1)).toList();
     }
 
-    List<ServerHost> voters() {
+    public List<ServerHost> voters() {
         return members().stream().filter(host -> !isObserver(host)).toList();
     }
 
-    boolean isObserver(ServerHost host) {
+    public boolean isObserver(ServerHost host) {
         return observers.contains(host.id());
     }
 
     /** Returns whether packets are dropped between the host and every other voter. */
-    boolean isCutOff(ServerHost host) {
+    public boolean isCutOff(ServerHost host) {
         return voters().stream().allMatch(other -> other.equals(host) || network.isCut(host.id(), other.id()));
     }
 
@@ -100,22 +105,56 @@ final class TrialEnsemble implements AutoCloseable {
         memberIds.remove(host.id());
     }
 
-    String serverLine(ServerHost host) {
-        return "server." + host.id() + "=" + HostNetwork.name(host.id()) + ":2888:3888:"
-                + (isObserver(host) ? "observer" : "participant") + ";" + ServerHost.CLIENT_PORT;
+    public Set<Mistake> mistakes(ServerHost host) {
+        return Set.copyOf(mistakes.getOrDefault(host, Set.of()));
     }
 
-    /** Writes the host's {@code zoo.cfg} with the current members. */
+    void addMistake(ServerHost host, Mistake mistake) {
+        mistakes.computeIfAbsent(host, _ -> ConcurrentHashMap.newKeySet()).add(mistake);
+    }
+
+    /** Writes the {@code zoo.cfg} of a stopped server with one more mistake. */
+    void misconfigure(ServerHost host, Mistake mistake) {
+        addMistake(host, mistake);
+        configure(host);
+    }
+
+    String serverLine(ServerHost host) {
+        return serverLine(host, isObserver(host));
+    }
+
+    private static String serverLine(ServerHost host, boolean isObserver) {
+        return "server." + host.id() + "=" + HostNetwork.name(host.id()) + ":2888:3888:"
+                + (isObserver ? "observer" : "participant") + ";" + ServerHost.CLIENT_PORT;
+    }
+
+    /** Returns the membership as the host's own file has it. */
+    private List<String> memberLines(ServerHost host, Set<Mistake> wrong) {
+        if (wrong.contains(Mistake.STANDALONE)) {
+            return List.of("clientPort=" + ServerHost.CLIENT_PORT);
+        }
+        List<ServerHost> members = wrong.contains(Mistake.NO_PEERS) ? List.of(host) : members();
+        Stream<ServerHost> strangers = hosts.stream()
+                .filter(other -> !memberIds.contains(other.id()))
+                .limit(wrong.contains(Mistake.MORE_MEMBERS) ? 2 : 0);
+        return Stream.concat(members.stream(), strangers)
+                .map(member -> serverLine(
+                        member, isObserver(member) || (member.equals(host) && wrong.contains(Mistake.OBSERVER))))
+                .toList();
+    }
+
+    /** Writes the host's {@code zoo.cfg} with the current members and its mistakes. */
     void configure(ServerHost host) {
+        Set<Mistake> wrong = mistakes(host);
         List<String> lines = new ArrayList<>(List.of(
                 "tickTime=" + topology.tickMillis(),
                 "initLimit=10",
                 "syncLimit=" + Topology.SYNC_LIMIT,
                 "dataDir=" + host.directory().resolve("data"),
-                "maxClientCnxns=0",
+                "maxClientCnxns=" + (wrong.contains(Mistake.CONNECTION_LIMIT) ? ServerClients.CONNECTIONS : 0),
                 "admin.enableServer=false",
-                "4lw.commands.whitelist=*",
-                "standaloneEnabled=false",
+                "4lw.commands.whitelist=" + (wrong.contains(Mistake.WHITELIST) ? "srvr" : "*"),
+                "standaloneEnabled=" + wrong.contains(Mistake.STANDALONE),
                 "reconfigEnabled=" + topology.isDynamic()));
         EnsembleOptions tls = EnsembleOptions.of(host.directory(), List.of());
         Path key = fixtures.keyStore("server" + host.id());
@@ -129,7 +168,10 @@ final class TrialEnsemble implements AutoCloseable {
                     .withSetting("secureClientPort", String.valueOf(ServerHost.SECURE_PORT));
         }
         tls.settings().forEach((name, value) -> lines.add(name + "=" + value));
-        members().forEach(member -> lines.add(serverLine(member)));
+        if (wrong.contains(Mistake.OBSERVER)) {
+            lines.add("peerType=observer");
+        }
+        lines.addAll(memberLines(host, wrong));
         host.write("zoo.cfg", String.join("\n", lines) + "\n");
     }
 

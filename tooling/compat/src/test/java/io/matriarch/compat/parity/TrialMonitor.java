@@ -13,7 +13,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 
 /** The timer of a trial. It paces the load, and adds up the downtime, the resources and the signs of a starved machine. */
-final class TrialMonitor implements AutoCloseable {
+public final class TrialMonitor implements AutoCloseable {
     private static final int TICK_MILLIS = 125;
     private static final int TICKS_PER_REQUEST = 4;
     private static final int TICKS_PER_RESOURCE_SAMPLE = 8;
@@ -33,7 +33,7 @@ final class TrialMonitor implements AutoCloseable {
     private long runnableThreads;
     private int ticks;
 
-    TrialMonitor(TrialEnsemble ensemble, ClientLoad load, Timeline timeline) {
+    public TrialMonitor(TrialEnsemble ensemble, ClientLoad load, Timeline timeline) {
         this.ensemble = ensemble;
         this.load = load;
         this.timeline = timeline;
