@@ -90,7 +90,10 @@ step "the client writes" true
 
 PATH=$work/new/bin:$PATH
 step "without --yes, an upgrade restarts nothing" \
-    'processes > before && matriarch deploy --package "$new" < /dev/null && processes | cmp - before'
+    'processes > before && fails_with "Not applied" matriarch deploy --package "$new" < /dev/null && processes | cmp - before'
+versions() { on_servers 'matriarch version | head -n 1; dpkg-query -W matriarch 2> /dev/null; dpkg --verify matriarch 2> /dev/null; true'; }
+step "a failed upgrade is rolled back, also for dpkg" 'versions > before && describe jvmOptions [\"-javaagent:/missing.jar\"] &&
+    fails_with "serving with its former state" matriarch deploy --yes && versions | diff before - && describe jvmOptions []'
 step "the servers are upgraded" '(umask 027 && matriarch deploy --yes) && on_servers matriarch version | grep -c "^$(matriarch version |
     head -n 1 | cut -d" " -f1,2) " | grep -x 3'
 step "the heap changes" 'describe heap \"300m\" && matriarch deploy --yes && have_option -Xmx300m'

@@ -3,7 +3,9 @@ package io.matriarch.dist;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.harness.ensemble.FreePorts;
+import io.matriarch.harness.process.ProcessResult;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -49,7 +51,8 @@ class DeployMatrix extends LocalDeployment {
                         "\"changes\":[{\"key\":\"heap\",\"host\":null,\"directory\":\"300m\"}]",
                         "\"handEdits\":[{\"key\":\"maxClientCnxns\"");
         assertThat(files()).isEqualTo(files);
-        assertThat(run("matriarch deploy 2>&1")).contains("Not applied", "--yes");
+        assertThat(refused("matriarch deploy --json"))
+                .contains("\"applied\":false", "\"outcome\":\"partly_done\"", "Not applied", "--yes");
         assertThat(refused("matriarch deploy --dir stale")).contains("behind", "--pull");
         assertThat(run("matriarch deploy --dir stale --pull && cat stale/ensemble.json"))
                 .contains("300m", "maxClientCnxns=77");
@@ -67,10 +70,15 @@ class DeployMatrix extends LocalDeployment {
 
         describe("jvmOptions", "[]");
         run("sed -i 's/\"enforceQuota=true\"/&, \"maxCnxn=5\"/' ensemble/ensemble.json");
-        assertThat(run("matriarch deploy --yes 2>&1")).contains("did you mean maxCnxns");
+        ProcessHandle second = server(1).orElseThrow();
+        assertThat(refused("matriarch deploy --yes")).contains("maxCnxn ", "maxCnxns", "no host was changed");
+        assertThat(server(1)).contains(second);
+        run("sed -i s/maxCnxn=5/maxCnxns=50/ ensemble/ensemble.json && printf '# M\\374ller\\n' >> " + HOST
+                + "/conf/zoo.cfg");
+        run("matriarch deploy --yes");
         assertThat(server(1).orElseThrow().info().arguments().orElseThrow()).contains("-Xmx300m");
-        assertThat(Files.readString(work.resolve(HOST + "/conf/zoo.cfg")))
-                .contains("snapCount=5000", "maxClientCnxns=77");
+        assertThat(Files.readString(work.resolve(HOST + "/conf/zoo.cfg"), StandardCharsets.ISO_8859_1))
+                .contains("# M\u00fcller", "snapCount=5000", "maxClientCnxns=77");
     }
 
     @Test
@@ -79,6 +87,9 @@ class DeployMatrix extends LocalDeployment {
 
         assertThat(refused("matriarch deploy --ssh false --json"))
                 .contains("\"applied\":false", "\"state\":\"unknown\"", "\"changes\":[]", "No host was changed");
+        ProcessResult plan = command("matriarch deploy --dry-run --json").run(BOUND);
+        assertThat(plan.exitCode()).isEqualTo(2);
+        assertThat(plan.output()).contains("\"outcome\":\"unknown\"");
     }
 
     @Test
@@ -102,6 +113,44 @@ class DeployMatrix extends LocalDeployment {
         assertThat(run("matriarch deploy --empty 2>&1")).contains("EMPTY");
         assertThat(run("matriarch shell --context ensemble/apps/billing ls /billing"))
                 .isEqualTo("[]\n");
+    }
+
+    @Test
+    void aBackup_isRestoredOntoAHostWithAnotherName_andTheKeysStayValid() throws Exception {
+        followPrintedSteps("127.0.0.1");
+        run("matriarch app add reports && matriarch backup --context ensemble/backup --to copy");
+        run("cp -a ensemble/apps old && matriarch app revoke reports");
+        kill(server(1).orElseThrow());
+        // The link lets the test find and stop the new server.
+        run("rm -r " + HOST + " && mkdir ensemble/local/localhost && ln -s localhost " + HOST);
+
+        run("sed -i s/127.0.0.1/localhost/g ensemble/ensemble.json && matriarch deploy --from-backup copy");
+
+        String shell = "matriarch shell --servers localhost:" + port + " --context ./old/";
+        run(shell + "billing create /billing/new");
+        assertThat(command(shell + "reports ls /reports").run(BOUND).exitCode()).isNotZero();
+    }
+
+    @Test
+    void belowANonAsciiDirectory_nothingIsWrittenElsewhere() throws IOException {
+        // The server's rewritten zoo.cfg has the first character in Latin-1, and the second as an escape.
+        String environment = "export LC_ALL=C.UTF-8; p=$PWD/$(printf '\\303\\251\\346\\227\\245'); ";
+        run(environment
+                + "mkdir -p \"$p\" && matriarch init --plaintext --prefix \"$p/{host}\" --set \"dataLogDir=$p/log\""
+                + " --client-port %d --quorum-port %d --election-port %d --admin-port %d 127.0.0.1"
+                        .formatted(port, FreePorts.next(), FreePorts.next(), FreePorts.next())
+                + " && mkdir ensemble/local && ln -s \"$p/127.0.0.1\" ensemble/local");
+        String before = run("ls | wc -l");
+
+        run(environment + "matriarch deploy");
+        ProcessHandle first = server(1).orElseThrow();
+        describe("heap", "\"300m\"");
+        run(environment + "matriarch deploy --yes");
+
+        assertThat(server(1).orElseThrow()).isNotEqualTo(first);
+        assertThat(run("ls | wc -l")).isEqualTo(before);
+        kill(server(1).orElseThrow());
+        run(environment + "rm -r \"$p\" ensemble");
     }
 
     @ParameterizedTest

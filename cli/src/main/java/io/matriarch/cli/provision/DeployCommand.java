@@ -2,6 +2,7 @@ package io.matriarch.cli.provision;
 
 import io.matriarch.admin.member.OperationException;
 import io.matriarch.admin.member.StepRunner;
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.cli.option.TimeSpan;
 import io.matriarch.cli.restore.RestoreCommand;
 import io.matriarch.cli.shell.LineEditor;
@@ -27,6 +28,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code matriarch deploy}: makes the hosts match {@code ensemble.json}. */
@@ -39,7 +41,8 @@ import tools.jackson.databind.node.ObjectNode;
             "The command compares each host's settings, JVM options, certificates and version with the directory, and"
                     + " prints its plan. It installs and starts what is missing. After a confirmation, it restarts the servers"
                     + " that differ, one at a time. A server that does not return gets its former state back. Hand edits on a"
-                    + " host are shown and kept. Repeat the command after an interruption.%n",
+                    + " host are shown and kept. Repeat the command after an interruption. A change that is left out, such as an"
+                    + " unconfirmed restart, makes the exit code 1.%n",
             ProvisionCommand.EXIT_CODES
         },
         footerHeading = "%nExamples:%n",
@@ -96,6 +99,19 @@ public final class DeployCommand extends DirectoryCommand.Only {
     /** The copy of the directory on which a dry run works. */
     private @Nullable Path scratch;
 
+    /** The output of --json, which has the plan once there is one. */
+    private final ObjectNode json = JsonNodeFactory.instance.objectNode();
+
+    @Override
+    void conclude(Outcome outcome) {
+        if (isJson) {
+            print(json.put("applied", outcome == Outcome.DONE && !isDryRun)
+                    .put("restartsConfirmed", isConfirmed && !isDryRun)
+                    .put(Outcome.FIELD, outcome.id())
+                    .toString());
+        }
+    }
+
     @Override
     EnsembleDirectory open(Path root) throws IOException {
         if (pulls && (isDryRun || isJson || overwrites || foundsAgain || backup != null)) {
@@ -122,6 +138,7 @@ public final class DeployCommand extends DirectoryCommand.Only {
     @Override
     void execute(ManagedEnsemble ensemble, StepRunner runner)
             throws OperationException, IOException, InterruptedException {
+        track(runner);
         try {
             transport.change().applyTo(ensemble.directory());
             if (!pulls) {
@@ -150,6 +167,7 @@ public final class DeployCommand extends DirectoryCommand.Only {
             report("Founding a new, EMPTY ensemble.");
         }
         ensemble.deployManually();
+        report("With --ssh none, the hosts' settings and versions and the backup are not checked.");
         finish(ensemble, runner, false);
     }
 
@@ -158,7 +176,7 @@ public final class DeployCommand extends DirectoryCommand.Only {
         Deployment deployment = new Deployment(
                 ensemble,
                 runner,
-                new Deployment.Options(isDryRun, overwrites, foundsAgain, backup, returnMillis),
+                new Deployment.Options(isDryRun, overwrites, foundsAgain, hasOption("--package"), backup, returnMillis),
                 this::restore);
         DeployPlan plan = deployment.plan();
         plan.lines().forEach(isDryRun && !isJson ? this::print : this::report);
@@ -166,32 +184,16 @@ public final class DeployCommand extends DirectoryCommand.Only {
             report("Warning: with fewer than three voters, each restart interrupts the service.");
         }
         new CompanyCertificates(ensemble.directory()).problems().forEach(problem -> report("Warning: " + problem));
-        ObjectNode json = plan.toJson().put("applied", false).put("restartsConfirmed", isConfirmed && !isDryRun);
-        try {
-            if (isDryRun) {
-                plan.requireReachable("Without every host, deploy changes no setting and no version");
-            } else {
-                json.put("applied", apply(deployment, plan, ensemble, runner));
-            }
-        } finally {
-            if (isJson) {
-                print(json.toString());
-            }
+        json.setAll(plan.toJson());
+        if (!isDryRun) {
+            deployment.apply(plan, isConfirmed || plan.updatedServers().isEmpty() || confirm());
+            finish(ensemble, runner, plan.start() == DeployPlan.Start.EMPTY);
+        } else if (!plan.unknownHosts().isEmpty()) {
+            throw new OperationException(
+                    Outcome.UNKNOWN,
+                    "the plan is incomplete, because deploy cannot inspect " + String.join(", ", plan.unknownHosts())
+                            + ". Correct the cause, and run the command again.");
         }
-    }
-
-    /** Returns whether the whole plan was applied. */
-    private boolean apply(Deployment deployment, DeployPlan plan, ManagedEnsemble ensemble, StepRunner runner)
-            throws OperationException, IOException, InterruptedException {
-        boolean mayRestart = isConfirmed || plan.updatedServers().isEmpty() || confirm();
-        deployment.apply(plan, mayRestart);
-        finish(ensemble, runner, plan.start() == DeployPlan.Start.EMPTY);
-        if (!mayRestart) {
-            report("Not applied: the changes that need a restart of "
-                    + ManagedEnsemble.hostsOf(plan.updatedServers())
-                    + ". Repeat the command with --yes.");
-        }
-        return mayRestart;
     }
 
     private boolean restore(Path from, Path dataDirectory) {

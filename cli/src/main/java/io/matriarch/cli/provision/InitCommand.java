@@ -180,6 +180,7 @@ public final class InitCommand extends ProvisionCommand {
         }
         StepRunner runner =
                 new StepRunner(TimeLimit.after(Duration.ofMinutes(10).toMillis()), this::report);
+        track(runner);
         Inventory.Transport transport = ssh == null ? Inventory.Transport.DEFAULT : new Inventory.Transport(ssh, null);
         new DirectoryRecovery(root, transport, prefix, runner).run(host);
         try (EnsembleDirectory directory = EnsembleDirectory.openToRead(root)) {

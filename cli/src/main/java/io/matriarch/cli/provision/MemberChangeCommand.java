@@ -50,6 +50,7 @@ abstract class MemberChangeCommand extends DirectoryCommand {
     @Override
     final void execute(ManagedEnsemble ensemble, StepRunner runner)
             throws OperationException, IOException, InterruptedException {
+        track(runner);
         EnsembleDirectory directory = ensemble.directory();
         Configuration result =
                 new MembershipChange(ensemble, runner).run(joining(), leaving(), staysObserver(), transport.change());
@@ -61,6 +62,7 @@ abstract class MemberChangeCommand extends DirectoryCommand {
 
     @Override
     final void executeWithoutDirectory(StepRunner runner) throws OperationException, IOException, InterruptedException {
+        track(runner);
         if (!connection.hasServers()) {
             throw new IllegalArgumentException("no ensemble is selected: use --dir, --context or --servers");
         }

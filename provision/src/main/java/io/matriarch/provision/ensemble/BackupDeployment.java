@@ -2,6 +2,7 @@ package io.matriarch.provision.ensemble;
 
 import io.matriarch.admin.member.OperationException;
 import io.matriarch.admin.member.StepRunner;
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.provision.directory.BackupFiles;
 import io.matriarch.provision.directory.BackupHost;
 import io.matriarch.provision.directory.EnsembleDirectory;
@@ -68,7 +69,7 @@ final class BackupDeployment {
         HostAccess.Offer offer = hosts.offer();
         Build offered = offer == null ? null : offer.build();
         Build own = state.build();
-        boolean isNewer = offered != null && own != null && offered.compareTo(own) > 0;
+        boolean isNewer = offered != null && own != null && offered.replaces(own);
         return new BackupPlan(files, true, state, changed, isNewer ? offered : null, allowsRestored);
     }
 
@@ -97,12 +98,15 @@ final class BackupDeployment {
     }
 
     private void retire(BackupPlan plan) throws IOException, InterruptedException {
-        boolean isDone = hosts.run(plan.host(), plan.files(), HostAccess.Action.RETIRE, HostAccess.Extras.NONE);
-        if (isDone && !hosts.isManual()) {
+        Outcome outcome = hosts.attempt(plan.host(), plan.files(), HostAccess.Action.RETIRE, HostAccess.Extras.NONE);
+        if (outcome == Outcome.DONE && !hosts.isManual()) {
             PrivateFiles.deleteTree(plan.files());
         } else {
-            runner.report("Warning: the former backup on " + plan.host()
-                    + " may still be running. Once it is stopped or its host is gone, delete " + plan.files() + ".");
+            runner.omit(
+                    Outcome.UNKNOWN,
+                    "the former backup on " + plan.host()
+                            + " may still be running. Once it is stopped or its host is gone, delete " + plan.files()
+                            + ".");
         }
     }
 
@@ -115,8 +119,10 @@ final class BackupDeployment {
                         files,
                         HostAccess.Action.CERTIFICATES,
                         HostAccess.Extras.NONE)) {
-            runner.report("Warning: the backup on " + files.getFileName()
-                    + " lacks its new context, and may stop working. Correct the cause, and run 'matriarch deploy'.");
+            runner.omit(
+                    Outcome.NOT_DONE,
+                    "the backup on " + files.getFileName()
+                            + " lacks its new context, and may stop working. Correct the cause, and run 'matriarch deploy'.");
         }
     }
 }

@@ -43,7 +43,7 @@ public record BackupPlan(
         }
         List<String> steps = new ArrayList<>();
         if (upgrade != null) {
-            steps.add("upgrade the backup from " + state.build() + " to " + upgrade);
+            steps.add("upgrade the backup " + upgrade.describeUpgradeFrom(Objects.requireNonNull(state.build())));
         }
         if (!changed.isEmpty()) {
             steps.add("copy the backup's " + String.join(", ", changed));

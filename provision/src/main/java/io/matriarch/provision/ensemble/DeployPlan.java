@@ -2,11 +2,13 @@ package io.matriarch.provision.ensemble;
 
 import io.matriarch.admin.member.OperationException;
 import io.matriarch.provision.directory.Inventory.Server;
+import io.matriarch.provision.host.Build;
 import io.matriarch.provision.host.HostState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -44,8 +46,19 @@ public record DeployPlan(
                                 || host.state().update() != HostState.Update.NONE);
     }
 
+    /** Returns the hosts of members and of the backup that could not be inspected. */
+    public List<String> unknownHosts() {
+        return Stream.concat(
+                        unreachable.stream().map(Server::host),
+                        backups.stream()
+                                .filter(backup -> backup.isDescribed() && backup.state() == null)
+                                .map(BackupPlan::host))
+                .distinct()
+                .toList();
+    }
+
     /** Throws unless every host was inspected. {@code outcome} says what has been applied so far. */
-    public void requireReachable(String outcome) throws OperationException {
+    void requireReachable(String outcome) throws OperationException {
         if (!unreachable.isEmpty()) {
             throw new OperationException("cannot inspect " + ManagedEnsemble.hostsOf(unreachable) + ". " + outcome
                     + ". Correct the cause, and run the command again."
@@ -67,7 +80,13 @@ public record DeployPlan(
         if (hosts.stream().anyMatch(host -> !host.changes().containsAll(host.handEdits()))) {
             lines.add("To add the hand edits to ensemble.json, use --pull. To discard them, use --overwrite.");
         }
-        if (!hasChanges() && unreachable.isEmpty()) {
+        for (HostPlan host : hosts) {
+            host.warnings()
+                    .forEach(warning -> lines.add("Warning: on " + host.server().host() + ", " + warning + "."));
+        }
+        if (!hasChanges()
+                && unknownHosts().isEmpty()
+                && hosts.stream().allMatch(host -> host.omissions().isEmpty())) {
             lines.add("Nothing to change.");
         }
         return lines;
@@ -86,8 +105,11 @@ public record DeployPlan(
         if (!host.onlineFiles().isEmpty()) {
             steps.add("copy " + String.join(", ", host.onlineFiles()) + ", without a restart");
         }
-        if (host.upgrade() != null) {
-            steps.add("upgrade from " + host.state().build() + " to " + host.upgrade());
+        Build upgrade = host.upgrade();
+        if (upgrade != null) {
+            steps.add("upgrade "
+                    + upgrade.describeUpgradeFrom(
+                            Objects.requireNonNull(host.state().build())));
         }
         for (HostPlan.Difference change : host.changes()) {
             steps.add("change " + change.key() + " from " + valueOf(change, change.onHost()) + " to "
@@ -132,6 +154,7 @@ public record DeployPlan(
             add(node.putArray("changes"), host.changes());
             add(node.putArray("handEdits"), host.handEdits());
             host.notes().forEach(node.putArray("notes")::add);
+            host.warnings().forEach(node.putArray("warnings")::add);
         }
         for (Server server : unreachable) {
             ObjectNode node = list.addObject()
@@ -140,7 +163,7 @@ public record DeployPlan(
                     .put("state", "unknown")
                     .put("restart", false);
             List.of("revision", "version", "upgrade").forEach(node::putNull);
-            List.of("files", "changes", "handEdits", "notes").forEach(node::putArray);
+            List.of("files", "changes", "handEdits", "notes", "warnings").forEach(node::putArray);
         }
         ArrayNode backupHosts = json.putArray("backups");
         backups.forEach(backup -> backup.addTo(backupHosts.addObject()));

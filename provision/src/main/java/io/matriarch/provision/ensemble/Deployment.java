@@ -3,6 +3,7 @@ package io.matriarch.provision.ensemble;
 import io.matriarch.admin.discovery.EnsembleReport;
 import io.matriarch.admin.member.OperationException;
 import io.matriarch.admin.member.StepRunner;
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.provision.directory.EnsembleDirectory;
 import io.matriarch.provision.directory.HostFiles;
 import io.matriarch.provision.directory.Inventory.Server;
@@ -13,6 +14,7 @@ import io.matriarch.provision.host.HostState;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -33,12 +35,14 @@ public final class Deployment {
      * @param isDryRun whether neither the hosts nor the tree may change
      * @param overwrites whether hand edits are discarded
      * @param foundsAgain whether an ensemble that has lost all data may start empty
+     * @param namesSoftware whether this command has named the package
      * @param backup the backup from which hosts without data start, or null
      */
     public record Options(
             boolean isDryRun,
             boolean overwrites,
             boolean foundsAgain,
+            boolean namesSoftware,
             @Nullable Path backup,
             long returnMillis) {}
 
@@ -53,7 +57,8 @@ public final class Deployment {
         this.directory = ensemble.directory();
         this.runner = runner;
         this.options = options;
-        this.database = new RestoredDatabase(directory.root().resolve("restoring"), restorer);
+        this.database =
+                new RestoredDatabase(directory.root().resolve("restoring"), restorer, new StartingPolicy(directory));
         this.updates = new HostUpdates(ensemble, runner, options.returnMillis);
     }
 
@@ -85,7 +90,8 @@ public final class Deployment {
             }
         }
         if (!refusals.isEmpty()) {
-            throw new OperationException("no host was changed.\n  " + String.join("\n  ", refusals));
+            throw new OperationException(
+                    "no host was changed.\n  " + String.join("\n  ", new LinkedHashSet<>(refusals)));
         }
         return new DeployPlan(
                 directory.revisions().number(),
@@ -95,13 +101,14 @@ public final class Deployment {
                 ensemble.backup().plan(start == DeployPlan.Start.BACKUP));
     }
 
-    private DeployPlan.Start start(Map<Server, HostState> states, List<Server> unreachable) throws OperationException {
+    private DeployPlan.Start start(Map<Server, HostState> states, List<Server> unreachable)
+            throws OperationException, IOException {
         List<String> withData = states.entrySet().stream()
                 .filter(host -> host.getValue().hasData())
                 .map(host -> host.getKey().host())
                 .toList();
         if (options.backup != null || options.foundsAgain) {
-            if (!withData.isEmpty() && !(options.backup != null && database.isPrepared())) {
+            if (!withData.isEmpty() && !database.isPreparedFrom(options.backup)) {
                 throw new OperationException(
                         "the ensemble still has data on " + String.join(", ", withData)
                                 + ". Run deploy without that option, or see 'matriarch help restore' and 'matriarch help recover'.");
@@ -139,14 +146,20 @@ public final class Deployment {
             return List.of(named + " has Matriarch " + offer.build() + ". Name " + Build.OLDEST_SUPPORTED
                     + " or a later release with --package.");
         } else if (newest == null || offer == null) {
-            if (newest != null && named != null) {
-                runner.report("Warning: versions are not compared, because this machine cannot read or run " + named
-                        + ". Name the tarball or Debian package with --package.");
+            String problem = "versions are not compared, because this machine cannot read or run " + named
+                    + ". Name the tarball or Debian package with --package.";
+            if (newest != null && options.namesSoftware) {
+                return List.of("The " + problem);
+            } else if (newest != null && named != null) {
+                runner.report("Warning: " + problem);
             }
             return List.of();
         }
         Build offered = offer.build();
-        hosts.forEach(host -> host.offer(offered, offer.isDebianPackage()));
+        HostPlan.Source source = options.namesSoftware
+                ? HostPlan.Source.NAMED
+                : named == null ? HostPlan.Source.OWN : HostPlan.Source.REMEMBERED;
+        hosts.forEach(host -> host.offer(offered, offer.isDebianPackage(), source));
         return hosts.stream()
                 .filter(host -> host.state().build() == null
                         && !offered.version().equals(newest.version())
@@ -156,18 +169,28 @@ public final class Deployment {
                 .toList();
     }
 
-    /** Applies the plan. Without {@code mayRestart}, it installs and starts what is missing, and changes no setting and no version. */
+    /**
+     * Applies the plan. Without {@code mayRestart}, it installs and starts what is missing, and changes no setting and no version. The
+     * runner learns of every change that is left out.
+     */
     public void apply(DeployPlan plan, boolean mayRestart)
             throws OperationException, IOException, InterruptedException {
         List<HostPlan> updated = mayRestart ? plan.updates() : List.of();
         String described = description();
+        plan.hosts().forEach(host -> host.omissions().forEach(why -> runner.omit(Outcome.NOT_DONE, why)));
+        if (!mayRestart && !plan.updates().isEmpty()) {
+            runner.omit(
+                    Outcome.NOT_DONE,
+                    "Not applied: the changes that need a restart of " + ManagedEnsemble.hostsOf(plan.updatedServers())
+                            + ". Repeat the command with --yes.");
+        }
         if (plan.start() != DeployPlan.Start.EXISTING) {
             // No server of a new ensemble starts unless every host is ready.
             plan.requireReachable("No host was changed");
             boolean hasBegun =
                     plan.hosts().stream().anyMatch(host -> host.state().hasData());
-            Path restored = options.backup == null ? null : database.prepare(options.backup, hasBegun, runner);
-            if (restored != null) {
+            Path restored = database.prepare(options.backup, hasBegun, runner);
+            if (options.backup != null) {
                 ensemble.backup().expectRestoredServers();
             }
             HostAccess.Extras extras = new HostAccess.Extras(restored, false);
@@ -196,7 +219,7 @@ public final class Deployment {
         database.delete();
         for (HostPlan host : plan.hosts()) {
             if (!host.needsUpdate() && !host.isRecorded()) {
-                ensemble.require(host.server(), HostAccess.Action.COMMIT);
+                updates.recordDeployed(host);
             }
         }
         if (!description().equals(described)) {

@@ -3,6 +3,7 @@ package io.matriarch.provision.ensemble;
 import io.matriarch.admin.member.MemberChange;
 import io.matriarch.admin.member.OperationException;
 import io.matriarch.admin.member.StepRunner;
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.core.isolation.IsolationRule;
 import io.matriarch.provision.directory.App;
 import io.matriarch.provision.directory.AppCredentials;
@@ -45,6 +46,7 @@ public final class DirectoryRecovery {
                 files.add(host, survey.stateOf(host).files());
             }
             files.create(root);
+            runner.recordChange(Outcome.DONE);
             runner.report("Created " + root + ". If this command is interrupted, repeat it.");
         }
         requireUnfinished(described);

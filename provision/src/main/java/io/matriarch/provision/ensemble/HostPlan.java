@@ -10,7 +10,9 @@ import io.matriarch.provision.directory.PrivateFiles;
 import io.matriarch.provision.host.Build;
 import io.matriarch.provision.host.HostState;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -36,6 +38,9 @@ public final class HostPlan {
     private final List<Difference> handEdits = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
     private final List<String> refusals = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
+    private final List<String> omissions = new ArrayList<>();
+    private final Map<ManagedFile, String> records = new EnumMap<>(ManagedFile.class);
     private @Nullable Build upgrade;
     private boolean isRecorded = true;
 
@@ -56,6 +61,11 @@ public final class HostPlan {
         this.server = server;
         this.state = state;
         if (!state.isInstalled()) {
+            Path files = directory.of(server);
+            warnings.addAll(ChangeReview.of(
+                            PrivateFiles.read(files.resolve(HostFiles.SETTINGS)),
+                            PrivateFiles.read(files.resolve(HostFiles.JVM_OPTIONS)))
+                    .unknownKeysSince(ChangeReview.NONE));
             return;
         }
         for (String name : HostFiles.ONLINE_FILES) {
@@ -67,42 +77,65 @@ public final class HostPlan {
         for (ManagedFile file : ManagedFile.values()) {
             String wanted = PrivateFiles.readIfPresent(directory.of(server).resolve(file.fileName()));
             if (wanted != null) {
-                compare(file, file.values(wanted), overwrites);
+                compare(file, wanted, overwrites);
             }
         }
         checkPorts(directory.inventory().blueprint());
+        review();
         if (!overwrites) {
             checkSecrets();
         }
     }
 
-    private void compare(ManagedFile file, Map<String, String> wanted, boolean overwrites) throws IOException {
+    private void compare(ManagedFile file, String wantedText, boolean overwrites) throws IOException {
+        Map<String, String> wanted = file.values(wantedText);
         Map<String, String> own = file.values(textOf(file));
         String record = state.files().get("deployed/" + file.fileName());
         Map<String, String> deployed = file.values(Objects.requireNonNullElse(record, ""));
-        isRecorded &= record != null && deployed.equals(wanted);
+        String nextRecord = wantedText;
         Set<String> keys = new TreeSet<>(own.keySet());
         keys.addAll(wanted.keySet());
         for (String key : keys) {
             Difference difference = new Difference(file, key, own.get(key), wanted.get(key));
             boolean isHandEdit = !Objects.equals(difference.onHost, deployed.get(key));
-            if (Objects.equals(difference.onHost, difference.wanted)) {
+            String remedy = null;
+            if (Objects.equals(difference.onHost, difference.wanted)
+                    || (key.equals(LOG_DIRECTORY) && Objects.equals(logDirectoryIn(own), logDirectoryIn(wanted)))) {
                 continue;
-            }
-            if (FIXED_KEYS.contains(key) && difference.onHost != null && difference.wanted != null) {
+            } else if (FIXED_KEYS.contains(key) && difference.onHost != null && difference.wanted != null) {
                 refuseChangeOf(key, difference.onHost);
             } else if (key.equals(LOG_DIRECTORY)) {
                 notes.add("keeps its " + LOG_DIRECTORY
                         + ", because deploy moves no data. Only a new or wiped host gets the directory's.");
+                remedy = "deploy moves no data. Wipe the host, or put " + key + "=" + logDirectoryIn(own)
+                        + " into its hostSettings.";
+            } else if (!isHandEdit || overwrites) {
+                changes.add(difference);
             } else {
-                if (isHandEdit) {
-                    handEdits.add(difference);
-                }
-                if (!isHandEdit || overwrites) {
-                    changes.add(difference);
-                }
+                remedy = "the host has a hand edit of it. Choose with --pull or --overwrite.";
+            }
+            if (isHandEdit && (remedy != null || changes.contains(difference)) && !key.equals(LOG_DIRECTORY)) {
+                handEdits.add(difference);
+            }
+            if (remedy != null && !Objects.equals(difference.wanted, deployed.get(key))) {
+                omissions.add(server.host() + " did not get the new " + key + ", because " + remedy);
+                // The next run must find the same omission.
+                nextRecord = file.with(nextRecord, key, deployed.get(key));
             }
         }
+        records.put(file, nextRecord);
+        isRecorded &= record != null && deployed.equals(file.values(nextRecord));
+    }
+
+    private static @Nullable String logDirectoryIn(Map<String, String> settings) {
+        return settings.getOrDefault(LOG_DIRECTORY, settings.get("dataDir"));
+    }
+
+    private void review() throws IOException {
+        ChangeReview before = ChangeReview.of(textOf(ManagedFile.SETTINGS), textOf(ManagedFile.JVM));
+        ChangeReview after = ChangeReview.of(updated(ManagedFile.SETTINGS), updated(ManagedFile.JVM));
+        after.unknownKeysSince(before).forEach(problem -> refusals.add("In ensemble.json, " + problem + "."));
+        after.protectionsLostSince(before).forEach(key -> warnings.add("the restart removes the protection of " + key));
     }
 
     private void checkPorts(Blueprint wanted) throws IOException {
@@ -155,18 +188,39 @@ public final class HostPlan {
                 .toList();
     }
 
-    /** Plans an upgrade if {@code offered} is newer than the host's software. */
-    void offer(Build offered, boolean isDebianPackage) {
+    /** Why the software was offered. */
+    enum Source {
+        /** The command runs from it. */
+        OWN,
+        /** An earlier command has named it. Its successor may have been installed in another way. */
+        REMEMBERED,
+        /** This command names it. */
+        NAMED
+    }
+
+    /** Plans an upgrade if {@code offered} is newer than the host's software, or another build of the same age. */
+    void offer(Build offered, boolean isDebianPackage, Source source) {
         Build own = state.build();
-        if (!state.isInstalled() || own == null || offered.compareTo(own) == 0) {
+        if (!state.isInstalled() || own == null) {
             return;
         } else if (offered.compareTo(own) < 0) {
-            notes.add("keeps " + own + ", because deploy does not downgrade to " + offered + ".");
-        } else if (isDebianPackage != state.hasDebianPackage()) {
-            notes.add("keeps " + own + ". To upgrade it, name the " + (isDebianPackage ? "tarball" : "Debian package")
-                    + " with --package.");
-        } else {
+            keep(
+                    "keeps its software, because deploy does not downgrade " + offered.describeUpgradeFrom(own) + ".",
+                    source == Source.NAMED);
+        } else if (offered.replaces(own) && isDebianPackage != state.hasDebianPackage()) {
+            keep(
+                    "keeps " + own + ". To upgrade it, name the " + (isDebianPackage ? "tarball" : "Debian package")
+                            + " with --package.",
+                    source != Source.OWN);
+        } else if (offered.replaces(own)) {
             upgrade = offered;
+        }
+    }
+
+    private void keep(String note, boolean isRequested) {
+        notes.add(note);
+        if (isRequested) {
+            omissions.add(server.host() + " " + note);
         }
     }
 
@@ -210,6 +264,21 @@ public final class HostPlan {
         return notes;
     }
 
+    /** The consequences that the user must know before confirming. */
+    List<String> warnings() {
+        return warnings;
+    }
+
+    /** The requested changes that the host does not get, each with its remedy. */
+    List<String> omissions() {
+        return omissions;
+    }
+
+    /** The files that the host records as deployed. They lack the {@link #omissions}. */
+    Map<ManagedFile, String> records() {
+        return records;
+    }
+
     /** The reasons to change no host at all. */
     List<String> refusals() {
         return refusals;
@@ -224,7 +293,7 @@ public final class HostPlan {
         return upgrade != null || !changes.isEmpty();
     }
 
-    /** Whether the host's record of the deployed values matches the directory. */
+    /** Whether the host's record of the deployed values matches {@link #records}. */
     boolean isRecorded() {
         return isRecorded;
     }

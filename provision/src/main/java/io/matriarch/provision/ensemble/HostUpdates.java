@@ -32,6 +32,9 @@ final class HostUpdates {
     private final StepRunner runner;
     private final long returnMillis;
 
+    /** The servers that keep the state which this command has given them. */
+    private final List<Server> committed = new ArrayList<>();
+
     /** {@code returnMillis} is the time in which a server must be serving again. */
     HostUpdates(ManagedEnsemble ensemble, StepRunner runner, long returnMillis) {
         this.ensemble = ensemble;
@@ -61,25 +64,37 @@ final class HostUpdates {
     void check(List<HostPlan> plans) throws OperationException, IOException, InterruptedException {
         for (HostPlan plan : plans) {
             if (!send(plan, HostAccess.Action.CHECK)) {
-                throw new OperationException(
-                        "the server on " + plan.server().host()
-                                + " would not start with the new configuration. No server was restarted. Correct ensemble.json, and run the command again.");
+                throw new OperationException("the new configuration has not passed the check on "
+                        + plan.server().host()
+                        + ". No server was restarted. Correct the cause, and run the command again.");
             }
         }
     }
 
     /** Updates servers that are not serving. They may need each other for a quorum, so all start before any is awaited. */
     void applyToIdle(List<HostPlan> plans) throws OperationException, IOException, InterruptedException {
+        if (plans.isEmpty()) {
+            return;
+        }
+        List<Server> started = new ArrayList<>();
         for (HostPlan plan : plans) {
-            if (!send(plan, HostAccess.Action.UPDATE)) {
-                throw undo(plan.server());
+            if (send(plan, HostAccess.Action.UPDATE)) {
+                started.add(plan.server());
             }
         }
-        for (HostPlan plan : plans) {
-            if (!awaitServing(plan.server())) {
-                throw undo(plan.server());
-            }
-            ensemble.require(plan.server(), HostAccess.Action.COMMIT);
+        EnsembleReport report = awaitServing(started);
+        List<Server> back = started.stream()
+                .filter(server -> ManagedEnsemble.isServing(report, server))
+                .toList();
+        for (Server server : back) {
+            commit(server);
+        }
+        List<Server> failed = plans.stream()
+                .map(HostPlan::server)
+                .filter(server -> !back.contains(server))
+                .toList();
+        if (!failed.isEmpty()) {
+            throw undo(failed);
         }
     }
 
@@ -101,29 +116,62 @@ final class HostUpdates {
                             .restart(plan.server().id());
             if (!isBack) {
                 throw restart.isSent
-                        ? undo(plan.server())
+                        ? undo(List.of(plan.server()))
                         : new OperationException(plan.server().host()
-                                + " was not restarted, because the other servers are not a healthy quorum."
-                                + " See 'matriarch status', and run the command again.");
+                                + " was not restarted, because the other servers are not a healthy quorum. "
+                                + describeCommitted() + " See 'matriarch status', and run the command again.");
             }
-            ensemble.require(plan.server(), HostAccess.Action.COMMIT);
+            commit(plan.server());
         }
     }
 
-    private OperationException undo(Server server) throws IOException, InterruptedException {
-        boolean isRestored = ensemble.hosts().run(server, HostAccess.Action.ROLLBACK);
-        return new OperationException(
-                "server " + server.id() + " on " + server.host() + " did not return with the new state. "
-                        + (!isRestored
-                                ? "Restoring its former state failed too. Run the command again to retry that."
-                                : (awaitServing(server)
-                                                ? "It is serving with its former state again"
-                                                : "It has its former state, but is not serving yet")
-                                        + ", and no further server was changed. See its log, and correct ensemble.json. A large tree may need a longer --restart-wait."));
+    /** Updates the record of the deployed values on a host that needs no restart. */
+    void recordDeployed(HostPlan plan) throws OperationException, IOException, InterruptedException {
+        ensemble.requireNone(send(plan, HostAccess.Action.COMMIT) ? List.of() : List.of(plan.server()));
+    }
+
+    private void commit(Server server) throws OperationException, IOException, InterruptedException {
+        ensemble.require(server, HostAccess.Action.COMMIT);
+        committed.add(server);
+    }
+
+    /** The servers may need each other for a quorum, so all are rolled back before any is awaited. */
+    private OperationException undo(List<Server> servers) throws IOException, InterruptedException {
+        List<Server> restored = new ArrayList<>();
+        for (Server server : servers) {
+            if (ensemble.hosts().run(server, HostAccess.Action.ROLLBACK)) {
+                restored.add(server);
+            }
+        }
+        EnsembleReport report = awaitServing(restored);
+        StringBuilder message =
+                new StringBuilder(ManagedEnsemble.hostsOf(servers) + " did not return with the new state.");
+        for (Server server : servers) {
+            message.append("\n  ")
+                    .append(server.host())
+                    .append(
+                            !restored.contains(server)
+                                    ? ": restoring its former state failed too. Run the command again to retry that."
+                                    : ManagedEnsemble.isServing(report, server)
+                                            ? " is serving with its former state again."
+                                            : " has its former state, but is not serving yet.");
+        }
+        return new OperationException(message + "\n  " + describeCommitted()
+                + " See the server's log, and correct ensemble.json. A large tree may need a longer --restart-wait.");
+    }
+
+    private String describeCommitted() {
+        return committed.isEmpty()
+                ? "No other server was updated."
+                : "The new state stays on " + ManagedEnsemble.hostsOf(committed) + ".";
     }
 
     private boolean awaitServing(Server server) throws InterruptedException {
-        return ManagedEnsemble.isServing(poll(report -> ManagedEnsemble.isServing(report, server)), server);
+        return ManagedEnsemble.isServing(awaitServing(List.of(server)), server);
+    }
+
+    private EnsembleReport awaitServing(List<Server> servers) throws InterruptedException {
+        return poll(report -> servers.stream().allMatch(server -> ManagedEnsemble.isServing(report, server)));
     }
 
     private EnsembleReport poll(Predicate<EnsembleReport> isDone) throws InterruptedException {
@@ -140,13 +188,22 @@ final class HostUpdates {
         try {
             for (ManagedFile file : ManagedFile.values()) {
                 if (file == ManagedFile.SETTINGS || plan.changes().stream().anyMatch(change -> change.file() == file)) {
-                    PrivateFiles.write(extras.resolve("next").resolve(file.fileName()), plan.updated(file));
+                    write(extras.resolve("next"), file, plan.updated(file));
                 }
+            }
+            for (Map.Entry<ManagedFile, String> record : plan.records().entrySet()) {
+                write(extras.resolve("record"), record.getKey(), record.getValue());
             }
             return ensemble.hosts().run(plan.server(), action, new HostAccess.Extras(extras, plan.upgrade() != null));
         } finally {
             PrivateFiles.deleteTree(extras);
         }
+    }
+
+    /** The parent of {@code directory} is private. */
+    private static void write(Path directory, ManagedFile file, String text) throws IOException {
+        Files.createDirectories(directory);
+        Files.write(directory.resolve(file.fileName()), text.getBytes(HostState.charsetOf(file.fileName())));
     }
 
     private final class Restart implements RollingRestart.Operations {

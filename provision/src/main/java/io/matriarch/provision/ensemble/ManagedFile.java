@@ -100,6 +100,7 @@ enum ManagedFile {
     static final String HEAP = "heap";
     static final String OPTIONS = "jvmOptions";
 
+    /** Patterns with this need the flag d, because the byte 0x85 of a UTF-8 character would otherwise end a line. */
     private static final String ASSIGNMENT = "[ \\t]*(?:export +)?";
 
     private final String fileName;
@@ -122,15 +123,15 @@ enum ManagedFile {
     abstract String shown(String key, String value);
 
     private static String without(String text, String line) {
-        String rest = text.replaceAll("(?m)^" + line + "(?:\\R|\\z)", "");
+        String rest = text.replaceAll("(?md)^" + line + "(?:\\n|\\z)", "");
         return rest.isEmpty() || rest.endsWith("\n") ? rest : rest + "\n";
     }
 
     private static String variable(String text, String name) {
-        return Pattern.compile("(?m)^" + ASSIGNMENT + name + "=(.*)")
+        return Pattern.compile("(?md)^" + ASSIGNMENT + name + "=(.*)")
                 .matcher(text)
                 .results()
-                .map(match -> match.group(1).strip().replaceFirst("^([\"'])(.*)\\1$", "$2"))
+                .map(match -> match.group(1).strip().replaceFirst("(?s)^([\"'])(.*)\\1$", "$2"))
                 .reduce("", (earlier, later) -> later);
     }
 }

@@ -6,6 +6,7 @@ import io.matriarch.admin.member.MemberChange;
 import io.matriarch.admin.member.MemberPlan;
 import io.matriarch.admin.member.OperationException;
 import io.matriarch.admin.member.StepRunner;
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.quorum.Member;
 import io.matriarch.provision.directory.CompanyCertificates;
@@ -78,11 +79,26 @@ public final class MembershipChange {
     /** {@code deploy --pull} finds the members in the hosts' copies of ensemble.json. */
     private void updateDescriptions() throws IOException, InterruptedException {
         for (Server server : ensemble.inventory().members()) {
-            if (!ensemble.hosts().isManual() && !ensemble.hosts().run(server, HostAccess.Action.CERTIFICATES)) {
-                runner.report(
-                        "Warning: " + server.host() + " lacks the new description. Run 'matriarch deploy' later.");
+            if (!ensemble.hosts().isManual()) {
+                runIfReachable(
+                        server,
+                        HostAccess.Action.CERTIFICATES,
+                        server.host() + " lacks the new description. Run 'matriarch deploy' later.");
             }
         }
+    }
+
+    /** Members are replaced because their hosts are lost, so only the failure of a host that responds leaves the change incomplete. */
+    private boolean runIfReachable(Server server, HostAccess.Action action, String consequence)
+            throws IOException, InterruptedException {
+        Outcome outcome = ensemble.hosts()
+                .attempt(server.host(), ensemble.directory().of(server), action, HostAccess.Extras.NONE);
+        if (outcome == Outcome.UNKNOWN) {
+            runner.report("Warning: " + consequence);
+        } else if (outcome != Outcome.DONE) {
+            runner.omit(outcome, consequence);
+        }
+        return outcome == Outcome.DONE;
     }
 
     /** Prepares the host before the membership changes, so that a mistyped name leaves no observer behind. */
@@ -112,11 +128,12 @@ public final class MembershipChange {
                 directory.inventory().find(old.host()).orElseThrow().id() != old.id();
         if (isHostReused || !Files.exists(directory.of(old))) {
             return;
-        } else if (!ensemble.hosts().run(old, HostAccess.Action.RETIRE)) {
-            runner.report("Warning: server " + old.id()
-                    + " is no longer a member, but was not stopped. If its host returns, run: "
-                    + command("member remove " + old.id(), directory.root()));
-        } else if (!ensemble.hosts().isManual()) {
+        }
+        String consequence =
+                "server " + old.id() + " is no longer a member, but may still be running. To stop it, run: "
+                        + command("member remove " + old.id(), directory.root());
+        if (runIfReachable(old, HostAccess.Action.RETIRE, consequence)
+                && !ensemble.hosts().isManual()) {
             directory.delete(old);
         }
     }

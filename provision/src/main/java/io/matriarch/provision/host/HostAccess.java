@@ -1,5 +1,6 @@
 package io.matriarch.provision.host;
 
+import io.matriarch.admin.report.Outcome;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -37,11 +38,11 @@ public interface HostAccess {
     /** The software that a host would receive. */
     record Offer(Build build, boolean isDebianPackage) {}
 
-    /** Returns the host's state, unless it cannot be reached. Several threads may call this at once. */
+    /** Returns the host's state, unless it cannot be reached. */
     Optional<HostState> inspect(String host, Path files) throws IOException, InterruptedException;
 
-    /** Returns whether the action has succeeded. */
-    boolean run(String host, Path files, Action action, Extras extras) throws IOException, InterruptedException;
+    /** An action that fails is partly done, unless it has certainly not begun. Its outcome is unknown if the host did not respond. */
+    Outcome run(String host, Path files, Action action, Extras extras) throws IOException, InterruptedException;
 
     /** Returns null if there is no software to send, or if its version is unknown. */
     @Nullable

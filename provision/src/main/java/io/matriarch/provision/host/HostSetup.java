@@ -2,6 +2,7 @@ package io.matriarch.provision.host;
 
 import io.matriarch.admin.member.OperationException;
 import io.matriarch.admin.member.StepRunner;
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.provision.directory.EnsembleDirectory;
 import io.matriarch.provision.directory.Inventory;
 import io.matriarch.provision.directory.Inventory.Server;
@@ -13,11 +14,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
 /** Sends the files of an ensemble directory to its hosts, or asks the user to copy them. */
@@ -38,23 +34,17 @@ public final class HostSetup {
     }
 
     /**
-     * Inspects the hosts in parallel. The result lacks those that cannot be reached, whose errors are reported.
+     * Inspects the hosts. The result lacks those that cannot be reached, whose errors are reported.
+     *
+     * <p>Logins never overlap. If two ask for a passphrase at once, one of them turns the terminal's echo on while the other is reading.
      *
      * @throws OperationException if a host needs an earlier release first
      */
     public Map<Server, HostState> inspect(List<Server> servers)
             throws OperationException, IOException, InterruptedException {
         Map<Server, HostState> states = new LinkedHashMap<>();
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            List<Future<Optional<HostState>>> results = threads.invokeAll(servers.stream()
-                    .<Callable<Optional<HostState>>>map(server -> () -> inspect(server.host(), directory.of(server)))
-                    .toList());
-            for (int i = 0; i < servers.size(); i++) {
-                Server server = servers.get(i);
-                results.get(i).get().ifPresent(state -> states.put(server, state));
-            }
-        } catch (ExecutionException e) {
-            throw new IOException("cannot inspect the hosts: " + e.getCause(), e);
+        for (Server server : servers) {
+            inspect(server.host(), directory.of(server)).ifPresent(state -> states.put(server, state));
         }
         for (Map.Entry<Server, HostState> host : states.entrySet()) {
             requireSupported(host.getKey().host(), host.getValue());
@@ -94,12 +84,22 @@ public final class HostSetup {
 
     /** Returns whether the {@code setup} in {@code files} has succeeded on the host, or was left to the user. Reports its output. */
     public boolean run(String host, Path files, Action action, Extras extras) throws IOException, InterruptedException {
+        return attempt(host, files, action, extras) == Outcome.DONE;
+    }
+
+    /** Like {@link #run}, for a caller that treats a host that does not respond differently. */
+    public Outcome attempt(String host, Path files, Action action, Extras extras)
+            throws IOException, InterruptedException {
         if (isManual()) {
             if (action != Action.INSTALL) {
                 runner.report(host + ": copy " + files + " to this host, and run ./setup " + action.word() + " in it");
             }
-            return true;
+            return Outcome.DONE;
         }
-        return access.run(host, files, action, extras);
+        Outcome outcome = access.run(host, files, action, extras);
+        if (action != Action.CHECK) {
+            runner.recordChange(outcome);
+        }
+        return outcome;
     }
 }

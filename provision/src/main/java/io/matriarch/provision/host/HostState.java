@@ -1,8 +1,10 @@
 package io.matriarch.provision.host;
 
 import io.matriarch.provision.directory.EnsembleDirectory;
+import io.matriarch.provision.directory.HostFiles;
 import io.matriarch.provision.directory.Revisions;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HashMap;
@@ -29,19 +31,26 @@ public record HostState(Map<String, String> facts, Map<String, String> files) {
         UNCONFIRMED
     }
 
-    static HostState parse(List<String> lines) {
+    /** Parses the lines that start with {@link #PREFIX}. */
+    public static HostState parse(List<String> lines) {
         HostState state = new HostState(new HashMap<>(), new HashMap<>());
         for (String line : lines) {
             String[] words = (line.substring(PREFIX.length()) + " ").split(" ", 2);
             if (words[0].startsWith("file:")) {
-                state.files.put(
-                        words[0].substring("file:".length()),
-                        new String(Base64.getMimeDecoder().decode(words[1]), StandardCharsets.UTF_8));
+                String name = words[0].substring("file:".length());
+                state.files.put(name, new String(Base64.getMimeDecoder().decode(words[1]), charsetOf(name)));
             } else {
                 state.facts.put(words[0], words[1].strip());
             }
         }
         return state;
+    }
+
+    /** A server reads zoo.cfg as Latin-1. That encoding also preserves every byte of the files that deploy edits line by line. */
+    public static Charset charsetOf(String name) {
+        return name.endsWith(HostFiles.SETTINGS) || name.endsWith(HostFiles.JVM_OPTIONS) || name.equals("members")
+                ? StandardCharsets.ISO_8859_1
+                : StandardCharsets.UTF_8;
     }
 
     public boolean isInstalled() {
@@ -68,7 +77,8 @@ public record HostState(Map<String, String> facts, Map<String, String> files) {
 
     /** Returns null if Matriarch is not installed. */
     public @Nullable Build build() {
-        return Build.parse(facts.getOrDefault("version", ""));
+        Build build = Build.parse(facts.getOrDefault("version", ""));
+        return build == null ? null : build.withDigest(facts.getOrDefault("jar", ""));
     }
 
     public Update update() {

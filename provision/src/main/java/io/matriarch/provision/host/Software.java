@@ -5,9 +5,14 @@ import io.matriarch.provision.directory.Inventory;
 import io.matriarch.provision.directory.PrivateFiles;
 import io.matriarch.wire.text.ShellWords;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -80,12 +85,25 @@ public record Software(Path source) {
         builder.environment().put("MATRIARCH_CLASSES", "none");
         Process process = builder.start();
         try {
-            return process.waitFor(INSPECTION_SECONDS, TimeUnit.SECONDS)
+            Build build = process.waitFor(INSPECTION_SECONDS, TimeUnit.SECONDS)
                     ? Build.parse(PrivateFiles.read(output))
                     : null;
+            Path home =
+                    Files.isDirectory(source) ? source : isDebianPackage() ? work.resolve("usr/share/matriarch") : work;
+            return build == null ? null : build.withDigest(digestOf(home.resolve("lib/matriarch.jar")));
         } finally {
             process.destroy();
             PrivateFiles.deleteTree(work);
+        }
+    }
+
+    private static String digestOf(Path jar) throws IOException {
+        try (DigestInputStream in =
+                new DigestInputStream(Files.newInputStream(jar), MessageDigest.getInstance("SHA-256"))) {
+            in.transferTo(OutputStream.nullOutputStream());
+            return HexFormat.of().formatHex(in.getMessageDigest().digest());
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
         }
     }
 }

@@ -2,6 +2,7 @@ package io.matriarch.provision.host;
 
 import io.matriarch.admin.context.CallerEnvironment;
 import io.matriarch.admin.member.StepRunner;
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.provision.directory.EnsembleDirectory;
 import io.matriarch.provision.directory.HostNames;
 import io.matriarch.provision.directory.Inventory;
@@ -23,6 +24,7 @@ public final class SshHostAccess implements HostAccess {
     private static final int NOT_INSTALLED = 4;
 
     private static final int SSH_FAILED = 255;
+    private static final int TIMED_OUT = -1;
 
     /** A host must get its former state back even if the command has used up its time. */
     private static final long ROLLBACK_MILLIS = 180_000;
@@ -56,7 +58,7 @@ public final class SshHostAccess implements HostAccess {
     }
 
     @Override
-    public boolean run(String host, Path files, Action action, Extras extras) throws IOException, InterruptedException {
+    public Outcome run(String host, Path files, Action action, Extras extras) throws IOException, InterruptedException {
         String word = action.word();
         Software software = Software.of(transport());
         String packing = copying(files) + (extras.directory() == null ? "" : copying(extras.directory()));
@@ -66,11 +68,16 @@ public final class SshHostAccess implements HostAccess {
                 : execute(host, packing, word, limitMillis, line -> report(host, line));
         if (exitCode == NOT_INSTALLED && software == null) {
             report(host, "Matriarch is not installed. Name the tarball or the Debian package with --package FILE");
+            return Outcome.NOT_DONE;
         } else if (exitCode == NOT_INSTALLED && software != null) {
             exitCode =
                     execute(host, packing + software.packing(), word, runner.leftMillis(), line -> report(host, line));
         }
-        return exitCode == 0;
+        return switch (exitCode) {
+            case 0 -> Outcome.DONE;
+            case SSH_FAILED, TIMED_OUT -> Outcome.UNKNOWN;
+            default -> Outcome.PARTLY_DONE;
+        };
     }
 
     @Override
@@ -102,14 +109,14 @@ public final class SshHostAccess implements HostAccess {
         try {
             if (!process.waitFor(limitMillis, TimeUnit.MILLISECONDS)) {
                 report(host, "the setup did not finish within --wait");
-                return 1;
+                return TIMED_OUT;
             }
             // An ssh control master can keep the pipe open.
             relay.join(1_000);
             if (process.exitValue() == SSH_FAILED) {
                 report(
                         host,
-                        "cannot log in. Use --ssh for another user or key, or --ssh none to copy the files yourself.");
+                        "cannot log in, or the connection was lost. Use --ssh for another user or key, or --ssh none to copy the files yourself.");
             }
             return process.exitValue();
         } finally {

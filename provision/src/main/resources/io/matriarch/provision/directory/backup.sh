@@ -139,6 +139,7 @@ case $action in
             report installed
             is_stopped || report running
             report "version $(with_backup_java "$home/bin/matriarch" version | head -n 1)"
+            report_jar
             for name in $CONTEXT run; do
                 [ ! -f "$conf/$name" ] || report "file:$name $(as_server cat "$conf/$name" | base64 | tr -d '\n')"
                 ! is_edited "$name" || report "edited:$name"

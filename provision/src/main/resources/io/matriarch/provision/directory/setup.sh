@@ -61,7 +61,36 @@ lock_state() {
 has_systemd() { [ -z "$prefix" ] && [ -d /run/systemd/system ]; }
 has_package() { [ "$home" = /usr/share/matriarch ]; }
 has_database() { [ -n "$(ls -A "$1/version-2" 2> /dev/null)" ]; }
-log_directory() { sed -n 's/^dataLogDir=//p' "$1" | tail -n 1; }
+log_directory() { sed -n 's/^[[:space:]]*dataLogDir[[:space:]]*[=:][[:space:]]*//p' "$1" | tail -n 1 | decode; }
+
+# Converts a value of zoo.cfg, with its escapes and Latin-1 characters, to a path in UTF-8.
+# shellcheck disable=SC2016
+decode() {
+    env LC_ALL=C awk 'function utf8(c) {
+            if (c < 128) return sprintf("%c", c)
+            if (c < 2048) return sprintf("%c", 192 + int(c / 64)) more(c)
+            if (c < 65536) return sprintf("%c", 224 + int(c / 4096)) more(c / 64) more(c)
+            return sprintf("%c", 240 + int(c / 262144)) more(c / 4096) more(c / 64) more(c)
+        }
+        function more(c) { return sprintf("%c", 128 + int(c) % 64) }
+        BEGIN { for (i = 128; i < 256; i++) high[sprintf("%c", i)] = i }
+        {
+            rest = $0
+            gsub("[\302-\364][\200-\277]+", "", rest)
+            is_latin = rest ~ "[\200-\377]"
+            for (i = 1; i <= length($0); i++) {
+                c = substr($0, i, 1)
+                if (c == "\\" && substr($0, i + 1, 1) == "u") {
+                    for (n = j = 0; j < 4; j++) n = n * 16 + index("123456789abcdef", tolower(substr($0, i + 2 + j, 1)))
+                    i += 5
+                    if (n >= 55296 && n < 56320) first = n
+                    else printf "%s", utf8(n >= 56320 && n < 57344 ? 65536 + (first - 55296) * 1024 + n - 56320 : n)
+                } else if (c == "\\" && substr($0, i + 1, 1) !~ /[A-Za-z0-9]/) printf "%s", substr($0, ++i, 1)
+                else printf "%s", (is_latin && (c in high) ? utf8(high[c]) : c)
+            }
+            print ""
+        }'
+}
 
 # The server's user can create links in its directories, so root does not write there.
 as_server() { if [ -n "$prefix" ]; then "$@"; else runuser -u matriarch -- "$@"; fi; }
@@ -72,8 +101,16 @@ put() {
     as_server sh -ec 'umask 077; cat > "$1.new"; sync "$1.new"; mv -f "$1.new" "$1"' sh "$1"
 }
 
+# The zkServer.sh of 0.3.0 derives another PID file if dataDir is not ASCII.
 zk_server() {
-    as_server env ZOO_LOG_DIR="$logs" setsid -w "$home/bin/zkServer.sh" --config "$conf" "$1" < /dev/null 2>&1 9<&-
+    as_server env ZOO_LOG_DIR="$logs" ZOOPIDFILE="$data/zookeeper_server.pid" setsid -w "$home/bin/zkServer.sh" --config "$conf" "$1" \
+        < /dev/null 2>&1 9<&-
+}
+
+# Prints the process ID of a server without systemd. Its PID file may be missing or stale.
+server_process() {
+    grep -lsxzF "$conf/zoo.cfg" /proc/[0-9]*/cmdline | while read -r file; do grep -ls QuorumPeerMain "$file" || true; done |
+        sed -n '1s/[^0-9]//gp'
 }
 
 is_running() {
@@ -81,9 +118,7 @@ is_running() {
         systemctl --quiet is-active matriarch.service
     else
         grep -qs QuorumPeerMain "/proc/$(as_server cat "$data/zookeeper_server.pid" 2> /dev/null || echo none)/cmdline" ||
-            # zkServer.sh puts the PID file elsewhere if dataDir is not ASCII.
-            grep -lsxzF "$conf/zoo.cfg" /proc/[0-9]*/cmdline | while read -r file; do grep -ls QuorumPeerMain "$file"; done |
-            grep -q .
+            [ -n "$(server_process)" ]
     fi
 }
 
@@ -122,7 +157,10 @@ stop_server() {
     if has_systemd; then
         systemctl --quiet disable --now matriarch.service
     elif [ -f "$conf/zoo.cfg" ]; then
+        process=$(server_process)
+        [ -z "$process" ] || [ ! -d "$data" ] || printf %s "$process" | put "$data/zookeeper_server.pid"
         output=$(zk_server stop) || fail "$output"
+        [ -z "$(server_process)" ] || fail "the server does not stop. See process $process."
     fi
 }
 
@@ -347,7 +385,7 @@ install_server() {
     if [ ! -f "$conf/zoo.cfg" ]; then
         [ ! -f "$here/session-secrets" ] || replace session-secrets "$here/session-secrets"
         add_jvm_options
-        record_deployed
+        record_in deployed
         replace zoo.cfg "$here/zoo.cfg"
     elif [ -f "$data/initialize" ] && ! has_data; then
         # The members can still change before the founding.
@@ -366,9 +404,15 @@ add_jvm_options() {
     rm "$state/jvm.env"
 }
 
-record_deployed() { for name in $MANAGED; do [ ! -f "$here/$name" ] || remember "$here/$name" "deployed/$name"; done; }
+# record_in DIRECTORY. "matriarch deploy" sends records that lack the changes which it has left out.
+record_in() {
+    source=$here
+    [ ! -d "$here/record" ] || source=$here/record
+    for name in $MANAGED; do [ ! -f "$source/$name" ] || remember "$source/$name" "$1/$name"; done
+}
 
 report() { printf '@matriarch %s\n' "$*"; }
+report_jar() { [ ! -f "$home/lib/matriarch.jar" ] || report "jar $(sha256sum < "$home/lib/matriarch.jar" | cut -d ' ' -f 1)"; }
 
 inspect() {
     if [ "$installed_id" = "$id" ] && [ -f "$conf/zoo.cfg" ]; then
@@ -385,6 +429,7 @@ inspect() {
     fi
     ! has_package || report debian
     [ ! -x "$home/bin/matriarch" ] || report "version $(installed_version)"
+    report_jar
     report end
 }
 
@@ -414,6 +459,10 @@ find_next() {
 check() {
     find_next
     find_package
+    case $package in
+        *.deb) has_package || fail "this host has the tarball, which the Debian package cannot upgrade. Use the tarball." ;;
+        *.tar.gz) ! has_package || fail "this host has the Debian package, which the tarball cannot upgrade. Use the Debian package." ;;
+    esac
     software=$home
     [ -z "$package" ] || { unpack && software=$home.new; }
     variables=$(if [ -f "$next/jvm.env" ]; then cat "$next/jvm.env"; else show jvm.env 2> /dev/null || true; fi)
@@ -449,10 +498,34 @@ check() {
     [ "$status:$action" = 0:update ] || rm -rf "$home.new"
     [ "$status" = 0 ] || fail "$output"
     # A server ignores many mistakes, so pass on what the check says about the new lines.
-    [ "$action" = check ] || return 0
-    settings_in < "$next/zoo.cfg" | grep -vxF "$(show zoo.cfg | settings_in)" | while IFS='=' read -r key _; do
+    [ "$action$is_deployed" != updatedeployed ] || return 0
+    remarks=$(settings_in < "$next/zoo.cfg" | grep -vxF "$(show zoo.cfg | settings_in)" | while IFS='=' read -r key _; do
         printf '%s\n' "$output" | grep -A 1 -F -e " $key=" || true
+    done)
+    case $remarks in *'did you mean'*) rm -rf "$home.new" && fail "$remarks" ;; esac
+    [ -z "$remarks" ] || say "$remarks"
+}
+
+# repack NAME FILE: builds a Debian package from the installed one, whose own file may be gone.
+repack() {
+    tree=$2.tree
+    mkdir -p "$tree/DEBIAN"
+    dpkg-query -L "$1" | grep '^/' | while IFS= read -r path; do
+        # dpkg also lists directories, and one such as /lib may be a link on this host.
+        if [ -d "$path" ] && { [ ! -L "$path" ] || dpkg-query -L "$1" | grep -qF "$path/"; }; then
+            mkdir -p "$tree$path"
+        elif [ -e "$path" ] || [ -L "$path" ]; then
+            mkdir -p "$tree${path%/*}"
+            cp -a "$path" "$tree$path"
+        fi
     done
+    for name in $(dpkg-query --control-list "$1"); do
+        dpkg-query --control-show "$1" "$name" > "$tree/DEBIAN/$name"
+        case $name in preinst | postinst | prerm | postrm) chmod 0755 "$tree/DEBIAN/$name" ;; esac
+    done
+    dpkg-query -s "$1" | sed '/^Status:/d; /^Config-Version:/d; /^Conffiles:/d; /^ \//d' > "$tree/DEBIAN/control"
+    dpkg-deb -Znone --build "$tree" "$2" > /dev/null
+    rm -rf "$tree"
 }
 
 # The directory "former" has everything that a rollback needs, from before the server stops until the commit.
@@ -467,6 +540,9 @@ update() {
         if [ -f "$(path_of "$name")" ]; then show "$name" > "$state/former.new/$name"; else : > "$state/former.new/$name.absent"; fi
     done
     [ -z "$package" ] || { cp -a "$home" "$home.former" && : > "$state/former.new/software"; }
+    case $package in *.deb) repack matriarch "$state/former.new/matriarch.deb" ;; esac
+    mkdir "$state/former.new/record"
+    record_in former.new/record
     sync -f "$state" "$conf" "$home"
     mv "$state/former.new" "$state/former"
     pause_server
@@ -481,7 +557,12 @@ update() {
 }
 
 commit() {
-    record_deployed
+    # The directory may have changed since an interrupted update.
+    if [ -d "$state/former/record" ]; then
+        for name in $MANAGED; do [ ! -f "$state/former/record/$name" ] || remember "$state/former/record/$name" "deployed/$name"; done
+    else
+        record_in deployed
+    fi
     if [ -f "$state/former/software" ] && has_systemd && ! has_package; then "$home/bin/matriarch" prepare 9<&- || true; fi
     rm -rf "$state/former" "$home.former" "$home.new"
 }
@@ -489,6 +570,8 @@ commit() {
 # Whether an interrupted update has changed anything.
 has_former_state() {
     [ ! -f "$state/former/applied" ] && is_running || return 1
+    [ ! -f "$state/former/matriarch.deb" ] || [ "$(dpkg-query -W -f '${db:Status-Status} ${Version}' matriarch)" = \
+        "installed $(dpkg-deb -f "$state/former/matriarch.deb" Version)" ] || return 1
     [ ! -f "$state/former/software" ] || cmp -s "$home/lib/matriarch.jar" "$home.former/lib/matriarch.jar" || return 1
     for name in $MANAGED; do
         [ ! -f "$state/former/$name" ] || [ "$(show "$name" | settings_in)" = "$(settings_in < "$state/former/$name")" ] || return 1
@@ -500,11 +583,17 @@ rollback() {
     if ! has_former_state; then
         rm -f "$state/former/applied"
         if has_systemd || is_running; then pause_server; fi
-        if [ -f "$state/former/software" ]; then rm -rf "$home" && cp -a "$home.former" "$home"; fi
         for name in $MANAGED; do
             [ ! -f "$state/former/$name" ] || replace "$name" "$state/former/$name"
             [ ! -f "$state/former/$name.absent" ] || rm -f "$(path_of "$name")"
         done
+        # The package starts the server, so it follows the files.
+        if [ -f "$state/former/matriarch.deb" ]; then
+            output=$(DEBIAN_FRONTEND=noninteractive dpkg -i "$state/former/matriarch.deb" 2>&1 9<&-) || fail "$output"
+        elif [ -f "$state/former/software" ]; then
+            rm -rf "$home"
+            cp -a "$home.former" "$home"
+        fi
         sync -f "$state" "$conf" "$home"
         say "restored the former state of server $id"
     fi
@@ -544,7 +633,7 @@ if [ -f "$conf/member-id" ]; then
     if [ "$ensemble:$action" = :inspect ]; then
         ensemble=$installed_ensemble id=$installed_id
         printf '@matriarch ensemble %s\n' "$ensemble"
-        members=$(show zoo.cfg | sed -n 's/^dynamicConfigFile=//p' | tail -n 1)
+        members=$(show zoo.cfg | sed -n 's/^dynamicConfigFile=//p' | tail -n 1 | decode)
         printf '@matriarch file:members %s\n' "$({
             as_server cat "${members:-$conf/zoo.cfg}" | grep '^server\.'
             printf '%s\n' "$members" | sed -n 's/.*\.dynamic\.\([0-9a-f][0-9a-f]*\)$/version=\1/p'

@@ -5,17 +5,23 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.matriarch.admin.connection.TimeLimit;
 import io.matriarch.admin.member.StepRunner;
+import io.matriarch.admin.report.Outcome;
+import io.matriarch.core.isolation.IsolationRule;
+import io.matriarch.provision.directory.App;
 import io.matriarch.provision.directory.Blueprint;
 import io.matriarch.provision.directory.EnsembleDirectory;
 import io.matriarch.provision.directory.HostFiles;
 import io.matriarch.provision.directory.Inventory;
 import io.matriarch.provision.directory.Inventory.Server;
 import io.matriarch.provision.directory.Revisions;
+import io.matriarch.wire.Id;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.apache.commons.io.file.PathUtils;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,13 +30,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plans, rolling updates and rollbacks on fake hosts. Every wait has a limit of zero, so a test never depends on time. */
 class DeploymentTest {
-    private static final Deployment.Options USUAL = new Deployment.Options(false, false, false, null, 0);
+    private static final Deployment.Options USUAL = new Deployment.Options(false, false, false, false, null, 0);
 
     @TempDir
     Path parent;
 
     private EnsembleDirectory directory;
     private FakeEnsemble fake;
+
+    /** The runner of the latest command. */
+    private StepRunner runner;
+
+    private Deployment.Restorer restorer = (backup, data) -> Files.isDirectory(backup);
 
     @AfterEach
     void close() throws IOException {
@@ -58,16 +69,14 @@ class DeploymentTest {
     }
 
     private Deployment deployment(Deployment.Options options) {
-        StepRunner runner = new StepRunner(TimeLimit.after(0), step -> {});
+        runner = new StepRunner(TimeLimit.after(0), step -> {});
         return new Deployment(
-                new ManagedEnsemble(directory, directory.admin(), runner, fake, fake),
-                runner,
-                options,
-                (backup, data) -> Files.isDirectory(backup));
+                new ManagedEnsemble(directory, directory.admin(), runner, fake, fake), runner, options, restorer);
     }
 
     private DeployPlan plan() throws Exception {
-        return deployment(new Deployment.Options(true, false, false, null, 0)).plan();
+        return deployment(new Deployment.Options(true, false, false, false, null, 0))
+                .plan();
     }
 
     private void deploy() throws Exception {
@@ -82,6 +91,21 @@ class DeploymentTest {
     private void describe(String... jvmOptions) throws IOException {
         Blueprint old = directory.inventory().blueprint();
         directory.save(directory.inventory().with(old.with(old.settings(), Map.of(), null, List.of(jvmOptions))));
+    }
+
+    private void set(String setting) throws IOException {
+        Blueprint old = directory.inventory().blueprint();
+        directory.save(directory
+                .inventory()
+                .with(old.with(List.of(setting), Map.of(), null, old.jvmOptions())
+                        .withIsolation()));
+    }
+
+    private void loseAllData() {
+        for (FakeHost host : fake.hosts()) {
+            host.isRunning = false;
+            host.hasData = false;
+        }
     }
 
     private List<String> events(String actions) {
@@ -112,6 +136,14 @@ class DeploymentTest {
         assertThat(plan().hasChanges()).isFalse();
         deploy();
         assertThat(fake.events).isEmpty();
+        assertThat(runner.outcome()).isEqualTo(Outcome.DONE);
+    }
+
+    @Test
+    void loginsNeverOverlap() throws Exception {
+        found(3, 0);
+
+        assertThat(fake.inspectors).containsExactly(Thread.currentThread());
     }
 
     @Test
@@ -157,6 +189,8 @@ class DeploymentTest {
 
         deploy(USUAL, false);
 
+        assertThat(runner.outcome()).isEqualTo(Outcome.PARTLY_DONE);
+        assertThat(runner.omissions()).singleElement().asString().contains("zk1, zk2, zk3", "--yes");
         assertThat(fake.host("zk2").isRunning).isTrue();
         assertThat(hostsWith("-Dyear=2")).isEmpty();
         assertThat(plan().updatedServers()).hasSize(3);
@@ -183,6 +217,157 @@ class DeploymentTest {
         assertThat(fake.hosts()).allMatch(host -> host.isRunning && host.version.equals("0.4.0"));
         assertThat(plan().hosts())
                 .allMatch(host -> host.needsUpdate() && host.handEdits().isEmpty());
+    }
+
+    @Test
+    void aMistypedKey_changesNoHost() throws Exception {
+        found(3, 0);
+        set("maxClientCnxn=5");
+
+        assertThatThrownBy(this::deploy).hasMessageContainingAll("maxClientCnxn ", "maxClientCnxns");
+        assertThat(fake.events).isEmpty();
+        assertThat(runner.outcomeAfter(Outcome.NOT_DONE)).isEqualTo(Outcome.NOT_DONE);
+    }
+
+    @Test
+    void idleServersThatDoNotReturn_areAllRolledBack() throws Exception {
+        found(3, 0);
+        fake.hosts().forEach(host -> host.isRunning = false);
+        describe("-D" + FakeHost.CRASH);
+
+        assertThatThrownBy(this::deploy).hasMessageContainingAll("zk1, zk2, zk3", "No other server");
+
+        assertThat(hostsWith(FakeHost.CRASH)).isEmpty();
+        assertThat(fake.hosts()).allMatch(host -> host.isRunning && !host.isUpdating());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aFailedUpdate_namesTheServersThatKeepTheNewState(boolean wereRunning) throws Exception {
+        found(3, 0);
+        fake.hosts().forEach(host -> host.isRunning = wereRunning);
+        Blueprint old = directory.inventory().blueprint();
+        Map<String, List<String>> crash = Map.of("zk1", List.of("ssl.protocol=" + FakeHost.CRASH));
+        directory.save(directory.inventory().with(old.with(old.settings(), crash, null, List.of("-Dyear=2"))));
+
+        assertThatThrownBy(this::deploy).hasMessageContainingAll("zk1 did not return", "stays on zk2, zk3");
+
+        assertThat(hostsWith("-Dyear=2")).containsExactly("zk2", "zk3");
+        assertThat(fake.hosts()).noneMatch(FakeHost::isUpdating);
+        assertThat(runner.outcomeAfter(Outcome.NOT_DONE)).isEqualTo(Outcome.PARTLY_DONE);
+    }
+
+    @Test
+    void anotherBuildOfTheSameVersion_isInstalledOnce() throws Exception {
+        found(3, 0);
+        fake.offeredJar = "second";
+        assertThat(plan().lines()).anyMatch(line -> line.contains("another build of 0.4.0"));
+
+        deploy();
+
+        assertThat(fake.hosts()).allMatch(host -> host.jar.equals("second"));
+        assertThat(plan().hasChanges()).isFalse();
+    }
+
+    @Test
+    void anUpdate_keepsEveryByteOfTheOtherLines() throws Exception {
+        found(1, 0);
+        Map<String, String> files = fake.host("zk1").files;
+        // In Latin-1, and in UTF-8 with the byte 0x85.
+        String lines = "# M\u00fcller \u00c3\u0085se\nssl.keyStore.password=\u00e9t\u00e9\n";
+        String variables = "# M\u00fcller \u00c3\u0085JVMFLAGS=x\n";
+        files.merge(HostFiles.SETTINGS, lines, String::concat);
+        files.put(HostFiles.JVM_OPTIONS, variables);
+        set("snapCount=5000");
+        describe("-Dyear=2");
+
+        deploy();
+
+        assertThat(files.get(HostFiles.SETTINGS)).contains(lines, "snapCount=5000");
+        assertThat(files.get(HostFiles.JVM_OPTIONS)).contains(variables, "-Dyear=2");
+    }
+
+    @Test
+    void aChangeThatAHandEditHides_isOmittedByEveryRun_untilItIsOverwritten() throws Exception {
+        found(3, 0);
+        fake.host("zk2").files.merge(HostFiles.SETTINGS, "snapCount=7\n", String::concat);
+        deploy();
+        assertThat(runner.outcome()).isEqualTo(Outcome.DONE);
+
+        set("snapCount=5000");
+        describe("-Dyear=2");
+        for (int run = 0; run < 3; run++) {
+            deploy();
+            assertThat(runner.outcome().exitCode()).isEqualTo(1);
+            assertThat(runner.omissions()).singleElement().asString().contains("zk2", "snapCount", "--overwrite");
+        }
+
+        deploy(new Deployment.Options(false, true, false, false, null, 0), true);
+        assertThat(runner.outcome()).isEqualTo(Outcome.DONE);
+    }
+
+    @Test
+    void aNewLogDirectory_isOmittedByEveryRun_untilTheDirectoryHasTheHostsOwn() throws Exception {
+        found(1, 0);
+        set("dataLogDir=/mnt/log");
+        for (int run = 0; run < 2; run++) {
+            deploy();
+            assertThat(runner.omissions()).singleElement().asString().contains("dataLogDir=/var/lib/matriarch");
+        }
+
+        set("dataLogDir=/var/lib/matriarch");
+        deploy();
+        assertThat(runner.outcome()).isEqualTo(Outcome.DONE);
+    }
+
+    @Test
+    void theValuesOfAnInterruptedUpdate_areNoHandEdits() throws Exception {
+        found(3, 0);
+        describe("-Dyear=2");
+        fake.interruptedAt = "COMMIT zk2";
+        assertThatThrownBy(this::deploy).isInstanceOf(InterruptedException.class);
+        describe("-Dyear=3");
+
+        deploy();
+
+        assertThat(hostsWith("-Dyear=3")).hasSize(3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void serversThatHaveLostTheirData_getTheRevocationsBeforeTheyStart(boolean hasBackup) throws Exception {
+        found(3, 0);
+        Id old = new Id("digest", "reports:old");
+        IsolationRule owner = new IsolationRule.Owner("/reports", old);
+        IsolationRule revocation = new IsolationRule.Revocation(IsolationRule.Revocation.ALL, old);
+        App app = new App("reports", App.Kind.APP, "/reports", null, true, List.of(), App.Share.UNLIMITED);
+        directory.save(directory.inventory().with(app));
+        Path backup = parent.resolve("backup");
+        new StartingPolicy(directory).writeEmpty(backup);
+        restorer = (from, data) -> {
+            try {
+                PathUtils.copyDirectory(from, data);
+                return true;
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        };
+        directory.save(directory.inventory().with(app.with(true, List.of(owner, revocation), app.share())));
+        loseAllData();
+        fake.interruptedAt = "START zk1";
+        Deployment.Options options =
+                new Deployment.Options(false, false, !hasBackup, false, hasBackup ? backup : null, 0);
+
+        assertThatThrownBy(() -> deploy(options, true)).isInstanceOf(InterruptedException.class);
+
+        assertThat(fake.hosts()).allSatisfy(host -> {
+            assertThat(host.isRunning).isFalse();
+            assertThat(host.policy.rules()).contains(owner, revocation);
+        });
+        assertThatThrownBy(() -> deploy(new Deployment.Options(false, false, false, false, parent, 0), true))
+                .hasMessageContaining("still has data");
+        deploy(options, true);
+        assertThat(fake.hosts()).allMatch(host -> host.isRunning);
     }
 
     @Test
@@ -270,7 +455,7 @@ class DeploymentTest {
         assertThat(hostsWith("-Dbyhand")).containsExactly("zk2");
 
         fake.events.clear();
-        deploy(new Deployment.Options(false, true, false, null, 0), true);
+        deploy(new Deployment.Options(false, true, false, false, null, 0), true);
         assertThat(events("UPDATE")).containsExactly("UPDATE zk2");
         assertThat(hostsWith("-Dbyhand")).isEmpty();
     }
@@ -278,18 +463,15 @@ class DeploymentTest {
     @Test
     void afterTheLossOfAllData_onlyARestoredBackupStartsTheServers() throws Exception {
         found(3, 0);
-        for (FakeHost host : fake.hosts()) {
-            host.isRunning = false;
-            host.hasData = false;
-        }
+        loseAllData();
 
         assertThatThrownBy(this::deploy).hasMessageContainingAll("--from-backup", "--empty");
-        assertThatThrownBy(
-                        () -> deploy(new Deployment.Options(false, false, false, parent.resolve("missing"), 0), true))
+        assertThatThrownBy(() ->
+                        deploy(new Deployment.Options(false, false, false, false, parent.resolve("missing"), 0), true))
                 .hasMessageContaining("cannot be restored");
         assertThat(fake.events).isEmpty();
 
-        deploy(new Deployment.Options(false, false, false, parent, 0), true);
+        deploy(new Deployment.Options(false, false, false, false, parent, 0), true);
         assertThat(fake.hosts()).allMatch(host -> host.isRunning);
         assertThat(directory.root().resolve("restoring")).doesNotExist();
     }

@@ -3,6 +3,7 @@ package io.matriarch.provision.ensemble;
 import io.matriarch.admin.discovery.EnsembleReport;
 import io.matriarch.admin.discovery.ServerReport;
 import io.matriarch.admin.member.OperationException;
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.provision.directory.EnsembleDirectory;
 import io.matriarch.provision.directory.Inventory;
@@ -22,6 +23,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /** The {@link FakeHost}s of a directory. Their servers are serving while a majority of the voters is running. */
@@ -30,7 +33,11 @@ final class FakeEnsemble implements HostAccess, ServerAccess {
     final List<String> events = new ArrayList<>();
 
     String offered = "0.4.0";
+    String offeredJar = "first";
     long leader = 1;
+
+    /** The threads that have inspected a host. */
+    final Set<Thread> inspectors = ConcurrentHashMap.newKeySet();
 
     /** The event before which the command is interrupted, once. */
     String interruptedAt = "";
@@ -56,23 +63,29 @@ final class FakeEnsemble implements HostAccess, ServerAccess {
 
     @Override
     public Optional<HostState> inspect(String host, Path files) {
+        inspectors.add(Thread.currentThread());
         return Optional.of(host(host)).filter(each -> each.isReachable).map(FakeHost::state);
     }
 
     @Override
-    public boolean run(String host, Path files, Action action, Extras extras) throws IOException, InterruptedException {
+    public Outcome run(String host, Path files, Action action, Extras extras) throws IOException, InterruptedException {
         String event = action + " " + host;
         if (event.equals(interruptedAt)) {
             interruptedAt = "";
             throw new InterruptedException(event);
         }
         events.add(event);
-        return !event.equals(failsAt) && host(host).isReachable && host(host).run(files, action, extras, offered);
+        if (!host(host).isReachable) {
+            return Outcome.UNKNOWN;
+        }
+        return !event.equals(failsAt) && host(host).run(files, action, extras, offered, offeredJar)
+                ? Outcome.DONE
+                : Outcome.PARTLY_DONE;
     }
 
     @Override
     public Offer offer() {
-        return new Offer(Build.parse("Matriarch " + offered + " on Java 25"), false);
+        return new Offer(new Build(offered, "", "", offeredJar), false);
     }
 
     @Override

@@ -73,7 +73,13 @@ class HostPlanTest {
 
     private HostState state() {
         return new HostState(
-                Map.of("installed", "", "running", "", "version", "Matriarch 0.3.1 on Java 17 (commit 1, 2)"),
+                Map.of(
+                        "installed",
+                        "",
+                        "running",
+                        "",
+                        "version",
+                        "Matriarch 0.3.1 on Java 17 (commit 065a23c2, 2027-01-03 03:17 UTC)"),
                 Map.copyOf(withoutNulls()));
     }
 
@@ -205,9 +211,69 @@ class HostPlanTest {
 
         plan.offer(
                 Build.parse("Matriarch " + version + " on Java 17.0.15+6 (commit 065a23c2, 2027-01-03 03:17 UTC)"),
-                false);
+                false,
+                HostPlan.Source.OWN);
 
         assertThat(plan.needsUpdate()).isEqualTo(isUpgrade);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2027-01-03 03:18 UTC, true", "2027-01-03 03:17 UTC, true", "2027-01-03 03:16 UTC, false"})
+    void anotherCommitOfOneVersion_isInstalledUnlessItIsOlder(String time, boolean isUpgrade) throws IOException {
+        HostPlan plan = plan(false);
+
+        plan.offer(
+                Build.parse("Matriarch 0.3.1 on Java 25 (commit 4041c716, " + time + ", modified)"),
+                false,
+                HostPlan.Source.NAMED);
+
+        assertThat(plan.needsUpdate()).isEqualTo(isUpgrade);
+        assertThat(plan.omissions()).hasSize(isUpgrade ? 0 : 1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"OWN, 0", "REMEMBERED, 1", "NAMED, 1"})
+    void aRequestedPackageOfTheOtherKind_isAnOmission(HostPlan.Source source, int omissions) throws IOException {
+        HostPlan plan = plan(false);
+
+        plan.offer(Build.parse("Matriarch 0.4.0 on Java 25"), true, source);
+
+        assertThat(plan.needsUpdate()).isFalse();
+        assertThat(plan.omissions()).hasSize(omissions);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            maxCnxn=5                              |                          | maxCnxns
+            madeUpByNobody=5                       |                          | madeUpByNobody
+            tickTime=2000                          | -Dzookeeper.snapCuont=5  | snapCount
+            tickTime=2000                          | -Dzookeeper.tenantFile=x |
+            authProvider.1=a.Provider tenantFile=x |                          |
+            snapCount=5000 preAllocSize=1024       | -Dzookeeper.skipACL=no   |
+            """)
+    void aNewKeyThatNothingReads_isRefused(String settings, String option, String named) throws IOException {
+        describe(List.of(settings.split(" ", -1)), null, option == null ? List.of() : List.of(option));
+
+        List<String> refusals = plan(false).refusals();
+
+        assertThat(refusals).hasSize(named == null ? 0 : 1).allMatch(refusal -> refusal.contains(named));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            matriarch.isolation=false |                         | matriarch.isolation
+            tickTime=2000             | -Dzookeeper.skipACL=yes | skipACL
+            audit.enable=true         |                         |
+            """)
+    void aRemovedProtection_isInThePlan(String setting, String option, String named) throws IOException {
+        describe(List.of(setting), null, option == null ? List.of() : List.of(option));
+
+        DeployPlan whole = new DeployPlan(1, DeployPlan.Start.EXISTING, List.of(plan(false)), List.of(), List.of());
+
+        assertThat(whole.lines())
+                .filteredOn(line -> line.startsWith("Warning"))
+                .hasSize(named == null ? 0 : 1)
+                .allMatch(line -> line.contains(named));
     }
 
     @ParameterizedTest
