@@ -41,8 +41,9 @@ final class OperatorMachine {
     }
 
     CommandResult call(ReportingCommand command, int serverId) {
-        ProcessResult result = run(command.arguments(serverId) + (command.takesServers() ? serversOption() : ""));
-        return new CommandResult(command, serverId, result.exitCode(), result.output());
+        ProcessResult result = run(command.arguments(serverId) + (command.isBackup() ? "" : serversOption()));
+        boolean isErrorJson = command.isBackup() && result.exitCode() != 0;
+        return new CommandResult(command, serverId, result.exitCode(), isErrorJson ? result.errors() : result.output());
     }
 
     /** Starts or continues a backup, and returns whether that succeeded. */

@@ -26,8 +26,8 @@ enum ReportingCommand {
         return template.replace("ID", String.valueOf(serverId));
     }
 
-    boolean takesServers() {
-        return this != VERIFY_BACKUP && this != VERIFY_TRUNCATED_BACKUP;
+    boolean isBackup() {
+        return this == VERIFY_BACKUP || this == VERIFY_TRUNCATED_BACKUP;
     }
 
     boolean printsJson() {
