@@ -90,10 +90,7 @@ final class AppAddCommand extends DirectoryCommand.Only {
         AppAddition.Result result = addition.run(ensemble, runner);
         App app = result.app();
         if (app.path() != null && addition.hasLimits()) {
-            reportShare(
-                    directory.inventory().requireApp(name).share(),
-                    result.usage(),
-                    directory.inventory().blueprint());
+            reportShare(directory.inventory().requireApp(name).share(), result.usage());
         }
         if (!addition.hasLimits() || !result.wasKnown() || result.isReplaced() || installDir != null) {
             printFiles(directory, app);
@@ -104,10 +101,9 @@ final class AppAddCommand extends DirectoryCommand.Only {
             print("\n" + name + " has new credentials. When all its clients use them, run: "
                     + command("app revoke " + name + " --older", directory.root()));
         }
-        result.enforcement().warnIfIgnored(runner);
     }
 
-    private void reportShare(Share share, @Nullable SubtreeUsage usage, Blueprint blueprint) {
+    private void reportShare(Share share, @Nullable SubtreeUsage usage) {
         print(name + " may have " + limit(share.maxZnodes()) + " znodes and " + limit(share.maxBytes())
                 + " bytes of data.");
         if (share.maxZnodes() != Share.NO_LIMIT || share.maxBytes() != Share.NO_LIMIT) {
@@ -117,10 +113,6 @@ final class AppAddCommand extends DirectoryCommand.Only {
         if (usage != null) {
             warnIfAbove(usage.znodes(), share.maxZnodes(), "znodes");
             warnIfAbove(usage.bytes(), share.maxBytes(), "bytes");
-        }
-        if (!blueprint.enables("enforceQuota")) {
-            report("Warning: the limits are not enforced unless the servers have enforceQuota=true, which is not among"
-                    + " the settings in ensemble.json.");
         }
     }
 

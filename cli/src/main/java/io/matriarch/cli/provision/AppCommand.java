@@ -11,7 +11,13 @@ import picocli.CommandLine.Command;
         mixinStandardHelpOptions = true,
         description = "Manage applications, administrators and monitors.",
         commandListHeading = "%nCommands:%n",
-        subcommands = {AppAddCommand.class, AppGrantCommand.class, AppRevokeCommand.class, AppListCommand.class})
+        subcommands = {
+            AppAddCommand.class,
+            AppGrantCommand.class,
+            AppRevokeCommand.class,
+            AppRemoveCommand.class,
+            AppListCommand.class
+        })
 public final class AppCommand extends ProvisionCommand.Group {
     static String electExample(Path context, String subtree) {
         return ShellWords.line(List.of(

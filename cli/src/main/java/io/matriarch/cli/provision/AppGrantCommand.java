@@ -2,11 +2,10 @@ package io.matriarch.cli.provision;
 
 import io.matriarch.admin.member.OperationException;
 import io.matriarch.admin.member.StepRunner;
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.core.isolation.IsolationRule.Grant;
-import io.matriarch.provision.directory.App;
-import io.matriarch.provision.ensemble.Enforcement;
 import io.matriarch.provision.ensemble.GrantChange;
-import io.matriarch.provision.ensemble.ManagedEnsemble;
+import io.matriarch.provision.ensemble.PolicyAccess;
 import io.matriarch.wire.Permission;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +29,7 @@ import picocli.CommandLine.Parameters;
             "  matriarch app grant reports /billing/queue --permissions cr",
             "  matriarch app grant reports /billing/queue --remove"
         })
-final class AppGrantCommand extends DirectoryCommand.Only {
+final class AppGrantCommand extends DirectoryCommand.OnPolicy {
     @Parameters(index = "0", paramLabel = "NAME", description = "The application that gets access.")
     private String name = "";
 
@@ -50,34 +49,31 @@ final class AppGrantCommand extends DirectoryCommand.Only {
     private boolean removes;
 
     @Override
-    void execute(ManagedEnsemble ensemble, StepRunner runner)
-            throws OperationException, IOException, InterruptedException {
-        App app = ensemble.inventory().requireApp(name);
+    void execute(PolicyAccess access, StepRunner runner) throws OperationException, IOException, InterruptedException {
         if (letters != null && removes) {
             throw new IllegalArgumentException("--remove withdraws all permissions; omit --permissions");
         } else if (letters != null && !letters.matches("[" + Permission.LETTERS + "]+")) {
             throw new IllegalArgumentException(
                     "--permissions '" + letters + "': expected letters of " + Permission.LETTERS + ", such as r or rw");
-        } else if (app.role() != App.Kind.APP && !removes) {
-            throw new IllegalArgumentException(
-                    name + " has the role " + app.role().word() + ", and only the role app can get a grant");
         }
         int permissions = letters == null ? Permission.READ : Permission.bits(letters);
-        boolean wasGranted = new GrantChange(name, path, permissions, removes).run(ensemble);
-        if (!removes) {
-            print(name + " has the permissions " + Permission.letters(permissions) + " at and below " + path + ".");
+        GrantChange.Result result = new GrantChange(name, path, permissions, removes).run(access);
+        String granted = "the permissions " + Permission.letters(permissions) + " at and below " + path;
+        if (removes && !result.wasGranted()) {
+            print(name + " had no grant for " + path + ".");
+        } else if (runner.outcome() == Outcome.DONE && !result.enforcement().isOff()) {
+            print(removes ? "Removed the grant of " + name + " for " + path + "." : name + " has " + granted + ".");
         } else {
             print(
-                    wasGranted
-                            ? "Removed the grant of " + name + " for " + path + "."
-                            : name + " had no grant for " + path + ".");
+                    removes
+                            ? "The policy no longer has a grant of " + name + " for " + path + "."
+                            : "The policy gives " + name + " " + granted + ".");
         }
-        ensemble.inventory().requireApp(name).parsedRules().stream()
+        result.app().parsedRules().stream()
                 .filter(rule -> rule instanceof Grant other && !other.path().equals(path) && overlaps(other.path()))
                 .map(rule -> ((Grant) rule).path())
                 .distinct()
                 .forEach(other -> report("Warning: " + name + " still has its grant for " + other + "."));
-        Enforcement.of(ensemble, runner).warnIfIgnored(runner);
     }
 
     private boolean overlaps(String other) {

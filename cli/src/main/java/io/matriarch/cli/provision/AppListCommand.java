@@ -1,9 +1,8 @@
 package io.matriarch.cli.provision;
 
-import static io.matriarch.provision.directory.CommandHints.command;
-
 import io.matriarch.admin.member.OperationException;
 import io.matriarch.admin.member.StepRunner;
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.cli.terminal.Table;
 import io.matriarch.core.isolation.IsolationRule;
 import io.matriarch.core.isolation.IsolationRule.Grant;
@@ -11,8 +10,10 @@ import io.matriarch.provision.directory.App;
 import io.matriarch.provision.directory.App.Share;
 import io.matriarch.provision.directory.EnsembleDirectory;
 import io.matriarch.provision.ensemble.AppListing;
+import io.matriarch.provision.ensemble.AppListing.Entry;
+import io.matriarch.provision.ensemble.ConnectedClients;
 import io.matriarch.provision.ensemble.Enforcement;
-import io.matriarch.provision.ensemble.ManagedEnsemble;
+import io.matriarch.provision.ensemble.PolicyAccess;
 import io.matriarch.provision.ensemble.SubtreeUsage;
 import io.matriarch.wire.Permission;
 import io.matriarch.wire.text.Sizes;
@@ -38,14 +39,17 @@ import tools.jackson.databind.node.ObjectNode;
         mixinStandardHelpOptions = true,
         description = {
             "List the applications with their usage, limits, clients and grants.%n",
-            "A + after the number of clients means that a server could not be queried.%n",
+            "The list shows the ensemble's policy, whoever has added the names. A + after the number of clients means that a"
+                    + " server could not be queried. The outcome is then unknown.%n",
             ProvisionCommand.EXIT_CODES
         },
         footerHeading = "%nExamples:%n",
         footer = {"  matriarch app list", "  matriarch app list --json"})
-final class AppListCommand extends DirectoryCommand.Only {
+final class AppListCommand extends DirectoryCommand.OnPolicy {
     @Option(names = "--json", description = "Print one JSON object.")
     private boolean isJson;
+
+    private final ObjectNode json = JsonNodeFactory.instance.objectNode();
 
     @Override
     EnsembleDirectory open(Path root) throws IOException {
@@ -53,26 +57,52 @@ final class AppListCommand extends DirectoryCommand.Only {
     }
 
     @Override
-    void execute(ManagedEnsemble ensemble, StepRunner runner)
-            throws OperationException, IOException, InterruptedException {
-        AppListing listing = AppListing.of(ensemble);
-        Enforcement enforcement = Enforcement.of(ensemble, runner);
-        if (isJson) {
-            printJson(listing, enforcement);
-        } else if (listing.apps().isEmpty()) {
-            print("There are no applications. Add one with: "
-                    + command("app add NAME", ensemble.directory().root()));
-        } else {
-            printText(listing);
+    void execute(PolicyAccess access, StepRunner runner) throws OperationException, IOException, InterruptedException {
+        AppListing listing;
+        try {
+            listing = AppListing.of(access);
+        } catch (OperationException e) {
+            throw new OperationException(Outcome.UNKNOWN, String.valueOf(e.getMessage()), e);
         }
-        listing.clients()
-                .failures()
-                .forEach(failure -> report("Warning: the numbers of clients are partial: " + failure));
+        ConnectedClients clients = ConnectedClients.of(access);
+        Enforcement enforcement = Enforcement.of(access);
+        if (isJson) {
+            describe(listing, clients, enforcement);
+        } else if (listing.entries().isEmpty()) {
+            print("There are no applications. Add one with: " + inDirectory("app add NAME", access));
+        } else {
+            printText(listing, clients);
+        }
         if (!listing.otherNames().isEmpty()) {
             report("The policy also has rules for " + String.join(", ", listing.otherNames())
-                    + ", which this directory did not add.");
+                    + ", which have no role.");
+        }
+        if (!listing.lostNames().isEmpty()) {
+            report("Warning: the ensemble lacks rules that this directory has recorded for "
+                    + String.join(", ", listing.lostNames()) + ". To apply them, run: "
+                    + inDirectory("deploy", access));
         }
         enforcement.warnIfIgnored(runner);
+        clients.failures()
+                .forEach(failure -> runner.omit(Outcome.UNKNOWN, "the numbers of clients are partial: " + failure));
+        enforcement
+                .gaps()
+                .forEach(gap -> runner.omit(Outcome.UNKNOWN, "cannot check that the policy is enforced: " + gap));
+        listing.entries().stream()
+                .filter(entry -> entry.isRevoked() == null)
+                .forEach(
+                        entry -> runner.omit(
+                                Outcome.UNKNOWN,
+                                "the policy does not record whether "
+                                        + entry.app().name()
+                                        + " has a certificate from after its revocation. Run 'matriarch deploy' with the directory that added it."));
+    }
+
+    @Override
+    void conclude(Outcome outcome) {
+        if (isJson) {
+            print(json.put(Outcome.FIELD, outcome.id()).toString());
+        }
     }
 
     /** Returns the letters of the permissions by path. */
@@ -88,8 +118,8 @@ final class AppListCommand extends DirectoryCommand.Only {
         return letters;
     }
 
-    private static @Nullable Long used(AppListing listing, App app, Function<SubtreeUsage, Long> part) {
-        SubtreeUsage usage = listing.usages().get(app.name());
+    private static @Nullable Long used(Entry entry, Function<SubtreeUsage, Long> part) {
+        SubtreeUsage usage = entry.usage();
         return usage == null ? null : part.apply(usage);
     }
 
@@ -97,60 +127,64 @@ final class AppListCommand extends DirectoryCommand.Only {
         return value == Share.NO_LIMIT ? null : Long.valueOf(value);
     }
 
-    private void printJson(AppListing listing, Enforcement enforcement) {
-        ObjectNode json = JsonNodeFactory.instance
-                .objectNode()
-                .put(
-                        "enforced",
-                        enforcement.ignoring().isEmpty()
-                                && !enforcement.enforcing().isEmpty())
-                .put("clientsComplete", listing.clients().failures().isEmpty());
+    private void describe(AppListing listing, ConnectedClients clients, Enforcement enforcement) {
+        Outcome enforced = enforcement.outcome();
+        json.put("enforced", enforced == Outcome.UNKNOWN ? null : Boolean.valueOf(enforced == Outcome.DONE))
+                .put("clientsComplete", clients.failures().isEmpty());
         ArrayNode all = json.putArray("apps");
-        for (App app : listing.apps()) {
+        for (Entry entry : listing.entries()) {
+            App app = entry.app();
             ArrayNode grants = all.addObject()
                     .put("name", app.name())
                     .put("role", app.role().word())
                     .put("path", app.path())
-                    .put("znodes", used(listing, app, SubtreeUsage::znodes))
+                    .put("znodes", used(entry, SubtreeUsage::znodes))
                     .put("maxZnodes", limit(app.share().maxZnodes()))
-                    .put("bytes", used(listing, app, SubtreeUsage::bytes))
+                    .put("bytes", used(entry, SubtreeUsage::bytes))
                     .put("maxBytes", limit(app.share().maxBytes()))
-                    .put("clients", listing.clientsOf(app))
-                    .put("revoked", app.revoked())
+                    .put("clients", entry.countIn(clients))
+                    .put("revoked", entry.isRevoked())
+                    .put("removed", entry.isRemoved())
                     .putArray("grants");
             grants(app)
                     .forEach((path, letters) ->
                             grants.addObject().put("path", path).put("permissions", letters));
         }
-        print(json.toString());
     }
 
-    private void printText(AppListing listing) {
-        Function<Function<App, String>, List<String>> column =
-                cell -> listing.apps().stream().map(cell).toList();
-        String partial = listing.clients().failures().isEmpty() ? "" : "+";
+    private void printText(AppListing listing, ConnectedClients clients) {
+        Function<Function<Entry, String>, List<String>> column =
+                cell -> listing.entries().stream().map(cell).toList();
+        String partial = clients.failures().isEmpty() ? "" : "+";
         Table table = new Table();
-        table.text("name", column.apply(App::name));
-        table.text("role", column.apply(app -> app.role().word()));
-        table.text("path", column.apply(app -> Objects.requireNonNullElse(app.path(), "-")));
+        table.text("name", column.apply(entry -> entry.app().name()));
+        table.text("role", column.apply(entry -> entry.app().role().word()));
+        table.text(
+                "path",
+                column.apply(entry -> Objects.requireNonNullElse(entry.app().path(), "-")));
         table.numbers(
                 "znodes",
-                column.apply(app -> ofLimit(
-                        used(listing, app, SubtreeUsage::znodes), app.share().maxZnodes(), Long::toString)));
+                column.apply(entry -> ofLimit(
+                        used(entry, SubtreeUsage::znodes), entry.app().share().maxZnodes(), Long::toString)));
         table.numbers(
                 "bytes",
-                column.apply(app -> ofLimit(
-                        used(listing, app, SubtreeUsage::bytes),
-                        app.share().maxBytes(),
+                column.apply(entry -> ofLimit(
+                        used(entry, SubtreeUsage::bytes),
+                        entry.app().share().maxBytes(),
                         n -> Sizes.scaled((double) n, "B"))));
-        table.numbers("clients", column.apply(app -> listing.clientsOf(app) + partial));
-        table.text("state", column.apply(app -> app.revoked() ? "revoked" : "active"));
+        table.numbers("clients", column.apply(entry -> entry.countIn(clients) + partial));
+        table.text("state", column.apply(AppListCommand::state));
         table.text(
                 "grants",
-                column.apply(app -> grants(app).entrySet().stream()
+                column.apply(entry -> grants(entry.app()).entrySet().stream()
                         .map(grant -> grant.getKey() + " (" + grant.getValue() + ")")
                         .collect(Collectors.joining(", "))));
         table.lines().forEach(this::print);
+    }
+
+    private static String state(Entry entry) {
+        Boolean isRevoked = entry.isRevoked();
+        return entry.isRemoved() ? "removed" : isRevoked == null ? "unknown" : isRevoked ? "revoked" : "active";
     }
 
     private static String ofLimit(@Nullable Long used, long limit, LongFunction<String> format) {

@@ -1,14 +1,13 @@
 package io.matriarch.cli.provision;
 
-import static io.matriarch.provision.directory.CommandHints.command;
-
 import io.matriarch.admin.member.OperationException;
 import io.matriarch.admin.member.StepRunner;
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.provision.directory.App;
-import io.matriarch.provision.directory.EnsembleDirectory;
+import io.matriarch.provision.ensemble.AppKeyRetirement;
 import io.matriarch.provision.ensemble.AppRevocation;
 import io.matriarch.provision.ensemble.Enforcement;
-import io.matriarch.provision.ensemble.ManagedEnsemble;
+import io.matriarch.provision.ensemble.PolicyAccess;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -20,8 +19,8 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         description = {
             "Refuse the certificates or passwords of a name, on all servers.%n",
-            "The command covers earlier renewals, and closes open connections. It waits for every serving server, and"
-                    + " fails if one does not enforce the policy. The data stays private. Only 'app add' issues new"
+            "The command covers earlier renewals, and closes open connections. It succeeds only if every server"
+                    + " confirms that it refuses them. The data stays private. Only 'app add' issues new"
                     + " credentials afterward.%n",
             ProvisionCommand.EXIT_CODES
         },
@@ -32,29 +31,51 @@ import picocli.CommandLine.Parameters;
             "  matriarch app add billing --new-key",
             "  matriarch app revoke billing --older"
         })
-final class AppRevokeCommand extends DirectoryCommand.Only {
+final class AppRevokeCommand extends DirectoryCommand.OnPolicy {
+    static final String CHECK_POLICY =
+            "An administrator can have changed the policy. Check it with: matriarch shell get /zookeeper/isolation";
+
     @Parameters(paramLabel = "NAME", description = "The application, administrator or monitor.")
     private String name = "";
 
     @Option(names = "--older", description = "Keep the credentials that are in DIR/apps/NAME, and revoke earlier ones.")
     private boolean keepsCurrent;
 
+    @Option(
+            names = "--force",
+            description = "With --older, continue although clients may be connected with older credentials.")
+    private boolean isForced;
+
     @Override
-    void execute(ManagedEnsemble ensemble, StepRunner runner)
-            throws OperationException, IOException, InterruptedException {
-        EnsembleDirectory directory = ensemble.directory();
-        boolean isTls = directory.inventory().blueprint().tls();
-        Enforcement after = new AppRevocation(name, keepsCurrent).run(ensemble, runner);
-        App app = directory.inventory().requireApp(name);
-        print("Revoked " + (keepsCurrent ? "the older" : "all") + (isTls ? " certificates" : " passwords") + " of "
-                + name + " on " + String.join(", ", after.enforcing()) + ".");
-        if (!keepsCurrent) {
-            print((app.path() == null ? "" : app.path() + " stays private. ") + "To issue new credentials, run: "
-                    + command("app add " + name, directory.root()));
+    void execute(PolicyAccess access, StepRunner runner) throws OperationException, IOException, InterruptedException {
+        if (keepsCurrent) {
+            printConfirmed("the older", new AppKeyRetirement(name, isForced).run(access), access);
+            return;
+        } else if (isForced) {
+            throw new IllegalArgumentException(
+                    "--force needs --older; without that, the command always closes all connections");
         }
+        AppRevocation.Applied applied = new AppRevocation(name, false).run(access);
+        App app = applied.result().app();
+        printConfirmed("all", applied.enforcement(), access);
+        print((app.path() == null || runner.outcome() != Outcome.DONE ? "" : app.path() + " stays private. ")
+                + "To issue new credentials, run: "
+                + inDirectory(
+                        "app add " + name
+                                + (app.role() == App.Kind.APP
+                                        ? ""
+                                        : " --role " + app.role().word()),
+                        access));
         if (app.role() == App.Kind.ADMIN) {
-            print(
-                    "An administrator can have changed the policy. Check it with: matriarch shell get /zookeeper/isolation");
+            print(CHECK_POLICY);
+        }
+    }
+
+    private void printConfirmed(String which, Enforcement after, PolicyAccess access) {
+        if (!after.enforcing().isEmpty()) {
+            print("Revoked " + which + (access.isTls() ? " certificates" : " passwords") + " of " + name
+                    + (after.outcome() == Outcome.DONE ? " on " : " only on ") + String.join(", ", after.enforcing())
+                    + ".");
         }
     }
 }

@@ -4,7 +4,9 @@ import static io.matriarch.provision.directory.CommandHints.command;
 
 import io.matriarch.admin.member.OperationException;
 import io.matriarch.admin.member.StepRunner;
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.cli.terminal.Table;
+import io.matriarch.provision.directory.App;
 import io.matriarch.provision.directory.EnsembleDirectory;
 import io.matriarch.provision.directory.IssuedCertificate;
 import io.matriarch.provision.ensemble.CertificateOperations;
@@ -14,7 +16,6 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -33,6 +34,10 @@ import tools.jackson.databind.node.ObjectNode;
         subcommands = {CertsCommand.Status.class, CertsCommand.Renew.class, CertsCommand.Rotate.class})
 public final class CertsCommand extends ProvisionCommand.Group {
     static String handOut(EnsembleDirectory directory) {
+        List<String> foreign = directory.inventory().apps().stream()
+                .filter(app -> app.custody() == App.Custody.FOREIGN && !app.revoked())
+                .map(App::name)
+                .toList();
         return "Copy these directories to where they are used, and restart their clients:\n"
                 + Stream.concat(
                                 directory.inventory().blueprint().backup() == null
@@ -40,7 +45,12 @@ public final class CertsCommand extends ProvisionCommand.Group {
                                         : Stream.of(directory.admin()),
                                 directory.inventory().activeApps().stream().map(directory::of))
                         .map(path -> "\n  " + path)
-                        .collect(Collectors.joining());
+                        .collect(Collectors.joining())
+                + (foreign.isEmpty()
+                        ? ""
+                        : "\n\nThese names were added elsewhere, and have no new certificate: "
+                                + String.join(", ", foreign) + ". To issue one, run: "
+                                + command("app add NAME --role ROLE", directory.root()));
     }
 
     private static LocalDate day(IssuedCertificate certificate) {
@@ -63,6 +73,8 @@ public final class CertsCommand extends ProvisionCommand.Group {
         @Option(names = "--json", description = "Print one JSON object.")
         private boolean isJson;
 
+        private final ObjectNode json = JsonNodeFactory.instance.objectNode().put("ok", false);
+
         @Override
         EnsembleDirectory open(Path root) throws IOException {
             return EnsembleDirectory.openToRead(root);
@@ -73,37 +85,56 @@ public final class CertsCommand extends ProvisionCommand.Group {
                 throws OperationException, IOException, InterruptedException {
             Path root = ensemble.directory().root();
             CertificateOperations.Status status = CertificateOperations.status(ensemble);
-            List<IssuedCertificate> all = status.certificates();
-            Set<String> problems = status.problems();
             if (isJson) {
-                printJson(root, all, problems);
+                describe(root, status);
             } else {
-                printText(root, all, problems);
+                printText(root, status);
             }
-            if (!problems.isEmpty()) {
-                throw new OperationException("the certificates need attention:\n  " + String.join("\n  ", problems));
+            String reasons = reasons(status).collect(Collectors.joining("\n  ", "\n  ", ""));
+            if (status.outcome() != Outcome.DONE) {
+                throw new OperationException(
+                        status.outcome(),
+                        (status.outcome() == Outcome.UNKNOWN
+                                        ? "some servers could not be checked:"
+                                        : "the certificates need attention:")
+                                + reasons);
             }
         }
 
-        private void printJson(Path root, List<IssuedCertificate> all, Set<String> problems) {
-            ObjectNode json = JsonNodeFactory.instance.objectNode().put("ok", problems.isEmpty());
-            problems.forEach(json.putArray("problems")::add);
+        private static Stream<String> reasons(CertificateOperations.Status status) {
+            return Stream.concat(status.problems().stream(), status.unchecked().stream());
+        }
+
+        @Override
+        void conclude(Outcome outcome) {
+            if (isJson) {
+                print(json.put("ok", outcome == Outcome.DONE)
+                        .put(Outcome.FIELD, outcome.id())
+                        .toString());
+            }
+        }
+
+        private void describe(Path root, CertificateOperations.Status status) {
+            reasons(status).forEach(json.putArray("problems")::add);
             ArrayNode certificates = json.putArray("certificates");
-            for (IssuedCertificate each : all) {
+            for (IssuedCertificate each : status.certificates()) {
                 certificates
                         .addObject()
                         .put("file", root.relativize(each.file()).toString())
                         .put("expires", each.expiry().toString())
                         .put("subject", each.subject());
             }
-            print(json.toString());
         }
 
-        private void printText(Path root, List<IssuedCertificate> all, Set<String> problems) {
+        private void printText(Path root, CertificateOperations.Status status) {
+            List<IssuedCertificate> all = status.certificates();
             print(
-                    problems.isEmpty()
-                            ? "All servers and connected clients use these certificates.\n"
-                            : "The certificates need attention, for the reasons below the table.\n");
+                    switch (status.outcome()) {
+                        case DONE -> "All servers and connected clients use these certificates.\n";
+                        case UNKNOWN -> "Not all servers could be checked, for the reasons below the table.\n";
+                        case NOT_DONE, PARTLY_DONE ->
+                            "The certificates need attention, for the reasons below the table.\n";
+                    });
             Table table = new Table();
             table.text(
                     "file",
@@ -134,7 +165,7 @@ public final class CertsCommand extends ProvisionCommand.Group {
         @Override
         void execute(ManagedEnsemble ensemble, StepRunner runner)
                 throws OperationException, IOException, InterruptedException {
-            IssuedCertificate renewed = CertificateOperations.renew(ensemble, transport.change());
+            IssuedCertificate renewed = CertificateOperations.renew(ensemble, runner, transport.change());
             print("All servers use new certificates, which expire on " + day(renewed) + ".");
             print(handOut(ensemble.directory()));
         }
@@ -170,7 +201,7 @@ public final class CertsCommand extends ProvisionCommand.Group {
             Path root = ensemble.directory().root();
             CertificateOperations.rotate(ensemble, runner, transport.change(), finishes, isForced);
             if (finishes) {
-                print("The rotation is complete, and the servers keep no connection with an old certificate.");
+                print("The rotation is complete, and no server trusts the old authorities.");
                 print("If a key was stolen, also give the clients their new ca.pem.");
             } else {
                 print("The servers trust the old and the new authorities.\n" + handOut(ensemble.directory()));

@@ -9,8 +9,10 @@ import io.matriarch.admin.member.OperationException;
 import io.matriarch.admin.member.StepRunner;
 import io.matriarch.cli.option.TimeSpan;
 import io.matriarch.provision.directory.App;
+import io.matriarch.provision.directory.CommandHints;
 import io.matriarch.provision.directory.EnsembleDirectory;
 import io.matriarch.provision.ensemble.ManagedEnsemble;
+import io.matriarch.provision.ensemble.PolicyAccess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,6 +46,7 @@ abstract class DirectoryCommand extends ProvisionCommand {
             throw new IllegalArgumentException("--dir already names the ensemble; omit --context and --servers");
         }
         StepRunner runner = new StepRunner(TimeLimit.after(waitMillis), this::report);
+        track(runner);
         Path root = named != null ? named : defaultDirectory();
         if (root == null) {
             executeWithoutDirectory(runner);
@@ -115,6 +118,48 @@ abstract class DirectoryCommand extends ProvisionCommand {
             }
         }
         return directory.admin();
+    }
+
+    /** A command that needs only the isolation policy, so that an administrator's context can replace the directory. */
+    abstract static class OnPolicy extends DirectoryCommand {
+        @Option(
+                names = "--context",
+                paramLabel = "NAME|PATH",
+                description = "An administrator's context, instead of --dir. It needs no directory.")
+        private @Nullable String context;
+
+        abstract void execute(PolicyAccess access, StepRunner runner)
+                throws OperationException, IOException, InterruptedException;
+
+        @Override
+        final void execute(ManagedEnsemble ensemble, StepRunner runner)
+                throws OperationException, IOException, InterruptedException {
+            execute(new PolicyAccess(ensemble, runner), runner);
+        }
+
+        @Override
+        final void executeWithoutDirectory(StepRunner runner)
+                throws OperationException, IOException, InterruptedException {
+            Context selected = selectedContext();
+            if (selected == null) {
+                throw new IllegalArgumentException(
+                        "no ensemble is selected. Name an administrator's context with --context, or the directory of init with --dir.");
+            }
+            execute(new PolicyAccess(selected, runner), runner);
+        }
+
+        @Override
+        final @Nullable Context selectedContext() {
+            return Contexts.select(context);
+        }
+
+        /** Formats a command that needs the directory. */
+        static String inDirectory(String words, PolicyAccess access) {
+            EnsembleDirectory directory = access.directory();
+            return directory == null
+                    ? "matriarch " + words + " --dir DIR"
+                    : CommandHints.command(words, directory.root());
+        }
     }
 
     /** A command that cannot work without the directory, and therefore needs no connection options. */

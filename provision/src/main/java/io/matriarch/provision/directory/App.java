@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param path the root of its subtree; null unless the role is {@link Kind#APP}
  * @param installDir the directory of its files on its hosts; null if they stay where they are
- * @param revoked whether the credentials in this directory are revoked; only {@code app add} then issues new ones
+ * @param revoked whether the credentials in this directory, or without any all known ones, are revoked; only {@code app add} then issues
+ *     new ones
  * @param rules the lines that the ensemble's isolation policy last had for this name
  */
 public record App(
@@ -21,7 +22,17 @@ public record App(
         @Nullable String installDir,
         boolean revoked,
         List<String> rules,
-        Share share) {
+        Share share,
+        Custody custody) {
+    /** Whether this directory keeps credentials for the name. It records the rules in any case, to apply them again after a restore. */
+    public enum Custody {
+        OWN,
+        /** Another copy of the directory has added the name, or a person has written its rules. */
+        FOREIGN,
+        /** Nobody does, after {@code app remove}. */
+        REMOVED
+    }
+
     /** The roles. */
     public enum Kind {
         APP,
@@ -65,6 +76,18 @@ public record App(
         rules = rules.stream().map(line -> IsolationRule.parse(line).text()).toList();
     }
 
+    /** Describes a name whose credentials this directory keeps. */
+    public App(
+            String name,
+            Kind role,
+            @Nullable String path,
+            @Nullable String installDir,
+            boolean revoked,
+            List<String> rules,
+            Share share) {
+        this(name, role, path, installDir, revoked, rules, share, Custody.OWN);
+    }
+
     /** Returns whether {@code init} has given this name to one of its own identities. */
     public static boolean isReserved(String name) {
         return ClientFiles.RESERVED_NAMES.contains(name);
@@ -102,6 +125,11 @@ public record App(
                 installDir,
                 isRevoked,
                 live.stream().map(IsolationRule::text).toList(),
-                liveShare);
+                liveShare,
+                custody);
+    }
+
+    public App with(Custody changed) {
+        return new App(name, role, path, installDir, revoked, rules, share, changed);
     }
 }

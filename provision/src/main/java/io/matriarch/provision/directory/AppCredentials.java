@@ -19,7 +19,27 @@ public final class AppCredentials {
         this.isTls = directory.inventory().blueprint().tls();
     }
 
-    /** Creates a password if there is none. It has no rights until the policy or an ACL names it. */
+    /** Returns whether the directory has the certificate or the password. */
+    public boolean exists() {
+        return Files.exists(file());
+    }
+
+    public Path file() {
+        return directory.of(app).resolve(isTls ? ClientFiles.KEY : ClientFiles.PASSWORD);
+    }
+
+    /** Returns whether {@link #identity} has a result. Only the identity of a password depends on a file. */
+    public boolean hasIdentity() {
+        return isTls || exists();
+    }
+
+    /** Creates a password if the name needs one. It has no rights until the policy or an ACL names it. */
+    public void createIdentity() throws IOException {
+        if (!isTls) {
+            ClientFiles.createPassword(directory.of(app), app.name());
+        }
+    }
+
     public Id identity() throws IOException {
         var identity = new ClientFiles(directory.inventory()).identity(directory.of(app), app.name());
         return new Id(identity.getScheme(), identity.getId());
@@ -27,18 +47,17 @@ public final class AppCredentials {
 
     /** Returns the Unix time at which the certificate's validity starts, or {@link IsolationPolicy#NOT_ISSUED} if there is none. */
     public long issuedSeconds() throws IOException {
-        Path file = directory.of(app).resolve(ClientFiles.KEY);
-        return isTls && Files.exists(file) ? CertifiedKey.read(file).issuedSeconds() : IsolationPolicy.NOT_ISSUED;
+        return isTls && exists() ? CertifiedKey.read(file()).issuedSeconds() : IsolationPolicy.NOT_ISSUED;
     }
 
-    /** Returns the time for a revocation of every certificate until now. Certificates are backdated, so that time is in the past. */
-    public long latestIssueSeconds() throws IOException {
-        long own = issuedSeconds();
-        // Another copy of the directory may have issued a certificate just after the last revocation.
-        Instant start =
-                directory.inventory().blueprint().companyCa() ? Instant.now() : CertifiedKey.backdated(Instant.now());
-        long any = Math.max(start.getEpochSecond(), app.revokedUpToSeconds() + 1);
-        return own == IsolationPolicy.NOT_ISSUED ? any : Math.max(own, any);
+    /** Returns the certificate's SHA-256 fingerprint, as servers report it. */
+    public String fingerprint() throws IOException {
+        return IssuedCertificate.read(file()).sha256();
+    }
+
+    /** Returns the start of a certificate that a directory issues at {@code time}. It is backdated. */
+    public static Instant startAt(Instant time) {
+        return CertifiedKey.backdated(time);
     }
 
     /** Throws if the application's key store is the user's and is unusable, or if it should be the directory's and is not. */
@@ -51,7 +70,7 @@ public final class AppCredentials {
         }
     }
 
-    /** Deletes the key or password that {@code init --from} wrote before it could read a revocation. A key of the user stays. */
+    /** Deletes the files of a revoked name, unless the user has provided its key. */
     public void discard() throws IOException {
         if (!directory.inventory().blueprint().companyCa()) {
             PrivateFiles.deleteTree(directory.of(app));

@@ -27,8 +27,8 @@ final class ClientFiles {
     static final String KEY = "client.pem";
     static final String QUORUM_KEY = "quorum.pem";
     static final String TRUST = "ca.pem";
+    static final String PASSWORD = "password";
 
-    private static final String PASSWORD = "password";
     private static final String CREATOR_ACL = "auth::cdrwa";
 
     /** Compat: unless SASL is disabled, ZooKeeper's client expects the reverse DNS name of an IP address in the certificate. */
@@ -111,7 +111,7 @@ final class ClientFiles {
                 "matriarch.candidate.(servers|ssl.(key|trust)-store|auth.credentials)");
     }
 
-    /** Returns the identity of a client in an ACL. Creates its password if it needs one. */
+    /** Returns the identity of a client in an ACL. Throws if it needs a password and has none. */
     Id identity(Path directory, String name) throws IOException {
         if (inventory.blueprint().companyCa()) {
             String subject = CompanyCertificates.subjectIn(directory.resolve(KEY));
@@ -127,7 +127,6 @@ final class ClientFiles {
         } else if (isTls) {
             return new Id("x509", "CN=" + name);
         }
-        createPassword(directory, name);
         try {
             byte[] secret =
                     PrivateFiles.read(directory.resolve(PASSWORD)).strip().getBytes(StandardCharsets.UTF_8);
@@ -167,7 +166,7 @@ final class ClientFiles {
         return property("matriarch.auth", "digest:./" + PASSWORD);
     }
 
-    private static void createPassword(Path directory, String name) throws IOException {
+    static void createPassword(Path directory, String name) throws IOException {
         if (!Files.exists(directory.resolve(PASSWORD))) {
             writePassword(directory, name);
         }

@@ -18,12 +18,12 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bouncycastle.asn1.x509.GeneralName;
@@ -82,22 +82,11 @@ public final class CompanyCertificates {
         return inventory.blueprint().companyCa() && !subjects.isEmpty() ? subjects : "CN=" + ClientFiles.BACKUP;
     }
 
-    /** Returns the applications' names by subject, including an application that is about to be added. */
-    public Map<String, String> namesBySubject() throws IOException {
-        Map<String, String> names = new HashMap<>();
+    /** Returns the applications' names by subject. A key store counts only once {@code app add} has checked it. */
+    public Map<String, String> namesBySubject() {
+        Map<String, String> names = new TreeMap<>();
         for (App app : inventory.apps()) {
             app.parsedRules().forEach(rule -> names.put(rule.identity().id(), app.name()));
-        }
-        Path apps = directory.root().resolve("apps");
-        if (Files.isDirectory(apps)) {
-            try (Stream<Path> entries = Files.list(apps)) {
-                for (Path entry : entries.sorted().toList()) {
-                    String subject = subjectIn(entry.resolve(ClientFiles.KEY));
-                    if (subject != null) {
-                        names.putIfAbsent(subject, String.valueOf(entry.getFileName()));
-                    }
-                }
-            }
         }
         return names;
     }

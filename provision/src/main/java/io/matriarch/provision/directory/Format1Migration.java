@@ -1,7 +1,6 @@
 package io.matriarch.provision.directory;
 
 import io.matriarch.core.isolation.IsolationRule.Owner;
-import io.matriarch.wire.Id;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -42,10 +41,16 @@ final class Format1Migration {
     static Inventory addOwners(EnsembleDirectory directory) throws IOException {
         Inventory inventory = directory.inventory();
         for (App app : directory.inventory().apps()) {
-            if (app.path() != null && app.rules().isEmpty()) {
-                Id identity = new AppCredentials(directory, app).identity();
-                inventory =
-                        inventory.with(app.with(app.revoked(), List.of(new Owner(app.path(), identity)), app.share()));
+            if (app.path() == null || !app.rules().isEmpty() || app.custody() != App.Custody.OWN) {
+                continue;
+            }
+            AppCredentials credentials = new AppCredentials(directory, app);
+            if (!directory.isReadOnly()) {
+                credentials.createIdentity();
+            }
+            if (credentials.hasIdentity()) {
+                Owner owner = new Owner(app.path(), credentials.identity());
+                inventory = inventory.with(app.with(app.revoked(), List.of(owner), app.share()));
             }
         }
         return inventory;

@@ -187,16 +187,14 @@ public record Inventory(
     /** Throws IllegalArgumentException if the directory does not have {@code name}. */
     public App requireApp(String name) {
         return app(name)
-                .orElseThrow(
-                        () -> new IllegalArgumentException(
-                                "this directory has no application '" + name + "', only "
-                                        + apps.stream().map(App::name).toList()
-                                        + ". If another copy has added it, use that copy, or first run 'app add' in this one."));
+                .orElseThrow(() -> new IllegalArgumentException("this directory has no application '" + name + "'"));
     }
 
     /** Returns the applications for which the directory keeps working credentials. */
     public List<App> activeApps() {
-        return apps.stream().filter(app -> !app.revoked()).toList();
+        return apps.stream()
+                .filter(app -> app.custody() == App.Custody.OWN && !app.revoked())
+                .toList();
     }
 
     /** Throws IllegalArgumentException if the subtree of {@code app} would overlap that of another application. */
@@ -207,7 +205,8 @@ public record Inventory(
                     && !other.name().equals(app.name())
                     && ((app.path() + "/").startsWith(other.path() + "/")
                             || other.path().startsWith(app.path() + "/"))) {
-                throw new IllegalArgumentException("the application " + other.name() + " already owns " + other.path()
+                throw new IllegalArgumentException((other.custody() == App.Custody.REMOVED ? "the removed" : "the")
+                        + " application " + other.name() + " already owns " + other.path()
                         + ". Choose another --path, and give access with 'matriarch app grant'.");
             }
         }
@@ -223,6 +222,13 @@ public record Inventory(
                         apps.stream().filter(other -> !other.name().equals(app.name())), Stream.of(app))
                 .toList();
         return new Inventory(format, blueprint, transport, founded, generation, rotation, servers, all, policyRevision);
+    }
+
+    public Inventory without(App app) {
+        List<App> rest =
+                apps.stream().filter(other -> !other.name().equals(app.name())).toList();
+        return new Inventory(
+                format, blueprint, transport, founded, generation, rotation, servers, rest, policyRevision);
     }
 
     public Inventory with(Blueprint changed) {

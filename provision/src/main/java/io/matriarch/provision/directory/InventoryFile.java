@@ -110,6 +110,7 @@ public final class InventoryFile {
         }
         rejectNulls(text, source);
         addDefaults(tree.path("blueprint"));
+        tree.path("apps").forEach(app -> addMissing(app, Map.of("custody", App.Custody.OWN)));
         try {
             return READER.treeToValue(tree, Inventory.class);
         } catch (JacksonException e) {

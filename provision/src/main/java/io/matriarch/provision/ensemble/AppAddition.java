@@ -4,6 +4,7 @@ import static io.matriarch.provision.directory.CommandHints.command;
 
 import io.matriarch.admin.member.OperationException;
 import io.matriarch.admin.member.StepRunner;
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.core.isolation.IsolationPolicy;
 import io.matriarch.core.isolation.IsolationRule;
 import io.matriarch.core.isolation.IsolationRule.Administrator;
@@ -12,18 +13,21 @@ import io.matriarch.core.isolation.IsolationRule.Monitor;
 import io.matriarch.core.isolation.IsolationRule.Owner;
 import io.matriarch.core.isolation.IsolationRule.Revocation;
 import io.matriarch.provision.directory.App;
+import io.matriarch.provision.directory.App.Custody;
 import io.matriarch.provision.directory.App.Kind;
 import io.matriarch.provision.directory.App.Share;
 import io.matriarch.provision.directory.AppCredentials;
 import io.matriarch.provision.directory.EnsembleDirectory;
 import io.matriarch.wire.Id;
+import io.matriarch.wire.text.ShellWords;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooKeeper;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,74 +44,121 @@ public record AppAddition(
         @Nullable Long maxBytes,
         boolean wantsNewKey) {
     /**
-     * The outcome.
+     * The stored change.
      *
-     * @param wasKnown whether the directory had the name before
+     * @param wasKnown whether the directory had credentials for the name before
      * @param isReplaced whether new credentials succeed earlier ones
-     * @param usage null unless a limit was changed
+     * @param usage null unless the name has a subtree with a quota
      */
     public record Result(
             App app,
             boolean wasKnown,
             boolean wasRevoked,
             boolean isReplaced,
-            @Nullable SubtreeUsage usage,
-            Enforcement enforcement) {}
+            @Nullable SubtreeUsage usage) {}
 
+    /** Records with the runner if a part of the change has no effect. */
     public Result run(ManagedEnsemble ensemble, StepRunner runner)
             throws OperationException, IOException, InterruptedException {
         EnsembleDirectory directory = ensemble.directory();
         // Invalid arguments fail before a server is contacted.
-        App requested = wanted(directory, List.of());
-        directory.inventory().requireRoomFor(requested);
-        boolean isCompanyCa = directory.inventory().blueprint().companyCa();
-        if (isCompanyCa && wantsNewKey) {
-            throw new OperationException("your CA issues the keys. Replace "
-                    + directory.of(requested).resolve("client.pem") + ". When all clients use it, run: "
-                    + command("app revoke " + name + " --older", directory.root()));
-        }
-        new AppCredentials(directory, requested).check();
-        List<IsolationRule> liveRules = new ArrayList<>();
-        ensemble.administer(update -> {
-            liveRules.clear();
-            liveRules.addAll(update.draft().rulesOf(name));
-        });
-        App app = wanted(directory, liveRules);
-        Enforcement enforcement = Enforcement.of(ensemble, runner);
-        boolean wasRevoked = directory
-                .inventory()
-                .app(name)
-                .map(App::revoked)
-                .orElse(liveRules.stream().anyMatch(Revocation.class::isInstance));
-        boolean isKnown = directory.inventory().app(name).isPresent();
-        boolean isReplaced = wasRevoked || (wantsNewKey && !liveRules.isEmpty());
+        check(directory);
+        PolicyAccess access = new PolicyAccess(ensemble, runner);
+        access.align();
+        App app = check(directory);
+        App known = directory.inventory().app(name).orElse(null);
+        boolean wasKnown = known != null && known.custody() == Custody.OWN;
+        boolean wasRevoked = known != null && known.revoked();
+        boolean isReplaced = known != null && (wasRevoked || wantsNewKey || known.custody() == Custody.REMOVED);
         AppCredentials credentials = new AppCredentials(directory, app);
+        // Another copy of the directory has the password, and its znodes name that one in their ACLs.
+        boolean needsNew = isReplaced || (known != null && !wasKnown && !credentials.exists());
+        List<IsolationRule> liveRules = access.read((draft, client) -> {
+            if (known != null && known.custody() == Custody.REMOVED) {
+                requireNoData(known, client);
+            }
+            return draft.rulesOf(name);
+        });
+        Enforcement enforcement = Enforcement.of(access);
         if (directory.inventory().blueprint().tls()) {
             if (liveRules.contains(new Revocation(Revocation.ALL, credentials.identity()))) {
                 throw new OperationException(
                         "the line 'revoked all x509:" + credentials.identity().id() + "' in " + IsolationPolicy.PATH
                                 + " would also refuse a new certificate. Remove it in the administrator's shell, or choose another name.");
             }
-            if (isCompanyCa) {
+            if (directory.inventory().blueprint().companyCa()) {
                 requireUnrevoked(credentials, liveRules);
             }
-        } else if (isReplaced && enforcement.enforcing().isEmpty()) {
+        } else if (needsNew && enforcement.enforcing().isEmpty()) {
             throw new OperationException("a new password could not use the znodes of the old one, because no server"
                     + " enforces the isolation policy. " + Enforcement.HOW_TO_ENABLE);
         }
-        // A name that is new to the directory gets its certificate when it is recorded, which is after the policy is
-        // stored.
-        if (isReplaced && isKnown) {
+        if (needsNew || (!wasKnown && isRevoked(credentials, liveRules))) {
             credentials.replace();
         }
+        credentials.createIdentity();
         Id identity = credentials.identity();
-        ensemble.administer(update -> apply(update, app, identity));
+        access.update(update -> {
+            apply(update, app, identity);
+            PolicyUpdate.recordCertificate(update.draft(), directory, app);
+        });
+        // A new name has received its certificate only now, so the policy has yet to record it.
         AtomicReference<@Nullable SubtreeUsage> usage = new AtomicReference<>();
         String root = app.path();
-        if (root != null && hasLimits()) {
-            ensemble.administer(update -> usage.set(update.shares().usage(root)));
+        access.update(update -> usage.set(root == null ? null : Shares.usage(update.client(), root)));
+        reportGaps(app, enforcement, directory, runner);
+        return new Result(app, wasKnown, wasRevoked, isReplaced, usage.get());
+    }
+
+    /** Returns the name as it will be recorded. */
+    private App check(EnsembleDirectory directory) throws OperationException, IOException {
+        App app = wanted(directory.inventory().app(name).orElse(null));
+        directory.inventory().requireRoomFor(app);
+        if (directory.inventory().blueprint().companyCa() && wantsNewKey) {
+            throw new OperationException("your CA issues the keys. Replace "
+                    + directory.of(app).resolve("client.pem")
+                    + ", and run '" + command("app add " + name, directory.root()) + "'. When all clients use it, run: "
+                    + command("app revoke " + name + " --older", directory.root()));
         }
-        return new Result(app, isKnown, wasRevoked, isReplaced, usage.get(), enforcement);
+        new AppCredentials(directory, app).check();
+        return app;
+    }
+
+    /** Another team may choose the name of a removed application, and must not get its data unasked. */
+    private void requireNoData(App removed, ZooKeeper client)
+            throws KeeperException, OperationException, InterruptedException {
+        String root = removed.path();
+        if (root != null && path == null && client.exists(root, false) != null) {
+            throw new OperationException(
+                    name + " was removed, and " + root + " still has its data. To hand that to the new"
+                            + " application, add --path " + ShellWords.quoted(root)
+                            + ". To delete it, first run: matriarch shell deleteall "
+                            + ShellWords.quoted(root));
+        }
+    }
+
+    private static boolean isRevoked(AppCredentials credentials, List<IsolationRule> liveRules) throws IOException {
+        return credentials.exists()
+                && IsolationPolicy.of(liveRules)
+                        .isRevoked(List.of(credentials.identity()), credentials.issuedSeconds());
+    }
+
+    private void reportGaps(App app, Enforcement enforcement, EnsembleDirectory directory, StepRunner runner) {
+        if (app.role() == Kind.APP && enforcement.isOff()) {
+            // The ACL of the root gives the application its subtree.
+            enforcement.warnIfIgnored(runner);
+        } else if (enforcement.enforcing().isEmpty()) {
+            enforcement.requireEverywhere(runner, "the role of " + name);
+        } else {
+            enforcement.omitIfIgnored(runner, "the role of " + name);
+        }
+        boolean limits = Stream.of(maxZnodes, maxBytes).anyMatch(limit -> limit != null && limit != Share.NO_LIMIT);
+        if (limits && !directory.inventory().blueprint().enables("enforceQuota")) {
+            runner.omit(
+                    Outcome.NOT_DONE,
+                    "the limits are stored, but not enforced. Add enforceQuota=true to the settings in"
+                            + " ensemble.json, and run: " + command("deploy", directory.root()));
+        }
     }
 
     public boolean hasLimits() {
@@ -127,19 +178,15 @@ public record AppAddition(
         }
     }
 
-    /** Combines the options with what the directory has for the name, or else the policy. */
-    private App wanted(EnsembleDirectory directory, List<IsolationRule> liveRules) {
-        App known = directory.inventory().app(name).orElse(null);
-        String knownPath = known != null
-                ? known.path()
-                : liveRules.stream()
-                        .filter(Owner.class::isInstance)
-                        .map(rule -> ((Owner) rule).path())
-                        .findFirst()
-                        .orElse(null);
-        Kind knownRole = known != null ? known.role() : knownPath != null ? Kind.APP : liveRole(liveRules);
-        // A role that only the policy has is never assumed: the caller might hand out an administrator's key unawares.
-        Kind kind = role != null ? role : known != null ? known.role() : Kind.APP;
+    /** Combines the options with what the directory has recorded for the name. */
+    private App wanted(@Nullable App known) {
+        String knownPath = known == null ? null : known.path();
+        // A removed name keeps only its subtree.
+        Kind knownRole =
+                known == null || (known.custody() == Custody.REMOVED && knownPath == null) ? null : known.role();
+        // A role that another copy has given is never assumed: the caller might hand out an administrator's key
+        // unawares.
+        Kind kind = role != null ? role : known != null && known.custody() == Custody.OWN ? known.role() : Kind.APP;
         if (knownRole != null && knownRole != kind) {
             throw new IllegalArgumentException(
                     name + " has the role " + knownRole.word() + ", and a role cannot change. Use --role "
@@ -159,13 +206,6 @@ public record AppAddition(
                 false,
                 known == null ? List.of() : known.rules(),
                 known == null ? Share.UNLIMITED : known.share());
-    }
-
-    private static @Nullable Kind liveRole(List<IsolationRule> liveRules) {
-        if (liveRules.stream().anyMatch(Administrator.class::isInstance)) {
-            return Kind.ADMIN;
-        }
-        return liveRules.stream().anyMatch(Monitor.class::isInstance) ? Kind.MONITOR : null;
     }
 
     private void apply(PolicyUpdate update, App app, Id identity)
@@ -192,6 +232,7 @@ public record AppAddition(
                 draft.add(new Grant(grant.permissions(), grant.path(), identity));
             }
         }
+        draft.markRemoved(app, false);
         update.record(app);
     }
 

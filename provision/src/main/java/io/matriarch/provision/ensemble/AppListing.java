@@ -3,60 +3,78 @@ package io.matriarch.provision.ensemble;
 import io.matriarch.admin.member.OperationException;
 import io.matriarch.core.isolation.IsolationRule;
 import io.matriarch.provision.directory.App;
-import io.matriarch.provision.directory.AppCredentials;
+import io.matriarch.provision.directory.EnsembleDirectory;
+import io.matriarch.provision.directory.Inventory;
 import java.io.IOException;
-import java.util.Comparator;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The applications of a directory, sorted by name, with their state in the ensemble.
+ * The names in the ensemble's policy, sorted, with their state.
  *
- * @param usages the size of each subtree that has a quota, by name
- * @param subjects the subject of each certificate, by name
- * @param otherNames the names that only the policy has
+ * @param entries includes the removed applications whose subtrees still exist
+ * @param otherNames the names that have rules, but no role
+ * @param lostNames the names for which the directory has recorded rules that the ensemble lacks, as after a restore
  */
-public record AppListing(
-        List<App> apps,
-        Map<String, @Nullable SubtreeUsage> usages,
-        Map<String, String> subjects,
-        SortedSet<String> otherNames,
-        ConnectedClients clients) {
-    public static AppListing of(ManagedEnsemble ensemble) throws OperationException, IOException, InterruptedException {
-        Map<String, @Nullable SubtreeUsage> usages = new HashMap<>();
-        Map<String, String> subjects = new HashMap<>();
-        SortedSet<String> otherNames = new TreeSet<>();
-        ensemble.administer(update -> {
-            for (App app : ensemble.inventory().apps()) {
-                if (ensemble.inventory().blueprint().tls()) {
-                    subjects.put(
-                            app.name(),
-                            new AppCredentials(ensemble.directory(), app)
-                                    .identity()
-                                    .id());
-                }
-                usages.put(
-                        app.name(), app.path() == null ? null : update.shares().usage(app.path()));
-            }
-            for (IsolationRule rule : update.draft().policy().rules()) {
-                String name = update.draft().nameOf(rule.identity());
-                if (name != null && !usages.containsKey(name)) {
-                    otherNames.add(name);
-                }
-            }
-        });
-        List<App> apps = ensemble.inventory().apps().stream()
-                .sorted(Comparator.comparing(App::name))
-                .toList();
-        return new AppListing(apps, usages, subjects, otherNames, ConnectedClients.of(ensemble));
+public record AppListing(List<Entry> entries, SortedSet<String> otherNames, List<String> lostNames) {
+    /**
+     * One name.
+     *
+     * @param isRevoked null if the policy does not record whether a certificate was issued after the last revocation
+     * @param usage null unless the name has a subtree with a quota
+     */
+    public record Entry(
+            App app, @Nullable Boolean isRevoked, @Nullable SubtreeUsage usage) {
+        public boolean isRemoved() {
+            return app.custody() == App.Custody.REMOVED;
+        }
+
+        public int countIn(ConnectedClients clients) {
+            return clients.of(app).size();
+        }
     }
 
-    /** Counts the connections of {@code app}. */
-    public long clientsOf(App app) {
-        return clients.count(app.name(), subjects.get(app.name()));
+    public static AppListing of(PolicyAccess access) throws OperationException, IOException, InterruptedException {
+        return access.read((draft, client) -> {
+            List<Entry> entries = new ArrayList<>();
+            SortedSet<String> otherNames = new TreeSet<>();
+            draft.policy().rules().stream()
+                    .flatMap(rule -> Stream.ofNullable(draft.nameOf(rule.identity())))
+                    .forEach(otherNames::add);
+            for (App app : draft.apps()) {
+                otherNames.remove(app.name());
+                String path = app.path();
+                if (app.custody() != App.Custody.REMOVED || (path != null && client.exists(path, false) != null)) {
+                    entries.add(new Entry(
+                            path == null
+                                    ? app
+                                    : app.with(
+                                            app.revoked(), app.parsedRules(), Shares.live(client, path, app.share())),
+                            draft.validityOf(app.name()) == PolicyDraft.Validity.UNKNOWN
+                                    ? null
+                                    : Boolean.valueOf(app.revoked()),
+                            path == null ? null : Shares.usage(client, path)));
+                }
+            }
+            EnsembleDirectory directory = access.directory();
+            return new AppListing(
+                    entries, otherNames, directory == null ? List.of() : lostNames(draft, directory.inventory()));
+        });
+    }
+
+    private static List<String> lostNames(PolicyDraft draft, Inventory inventory) {
+        Map<String, Set<IsolationRule>> stored = new TreeMap<>();
+        inventory.apps().forEach(app -> stored.put(app.name(), Set.copyOf(draft.rulesOf(app.name()))));
+        draft.restore(inventory.apps(), inventory.policyRevision());
+        return stored.keySet().stream()
+                .filter(name -> !Set.copyOf(draft.rulesOf(name)).equals(stored.get(name)))
+                .toList();
     }
 }

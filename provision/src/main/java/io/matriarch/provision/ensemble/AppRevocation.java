@@ -1,95 +1,121 @@
 package io.matriarch.provision.ensemble;
 
+import static io.matriarch.provision.directory.CommandHints.DEFAULT_DIRECTORY;
 import static io.matriarch.provision.directory.CommandHints.command;
 
 import io.matriarch.admin.member.OperationException;
-import io.matriarch.admin.member.StepRunner;
+import io.matriarch.core.isolation.IsolationRule.Grant;
+import io.matriarch.core.isolation.IsolationRule.Owner;
 import io.matriarch.core.isolation.IsolationRule.Revocation;
 import io.matriarch.provision.directory.App;
 import io.matriarch.provision.directory.AppCredentials;
 import io.matriarch.provision.directory.EnsembleDirectory;
 import io.matriarch.wire.Id;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Stream;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooKeeper;
 
-/**
- * Makes all servers refuse the credentials of a name.
- *
- * @param keepsCurrent whether the credentials in the directory stay valid
- */
-public record AppRevocation(String name, boolean keepsCurrent) {
-    /** Returns the state of the servers once all serving ones have applied the revocation. */
-    public Enforcement run(ManagedEnsemble ensemble, StepRunner runner)
-            throws OperationException, IOException, InterruptedException {
-        EnsembleDirectory directory = ensemble.directory();
-        boolean isTls = directory.inventory().blueprint().tls();
+/** Makes all servers refuse every certificate or password of a name, and removes the name if requested. */
+public record AppRevocation(String name, boolean removes) {
+    /**
+     * The stored revocation.
+     *
+     * @param hasData whether the name has a subtree that exists
+     * @param grantees the names that have a grant in that subtree
+     */
+    public record Result(App app, boolean hasData, List<String> grantees) {}
+
+    /** The result, and the state of the servers once all serving ones have applied the revocation. */
+    public record Applied(Result result, Enforcement enforcement) {}
+
+    /** Records with the runner if the revocation is not in effect on every server. */
+    public Applied run(PolicyAccess access) throws OperationException, IOException, InterruptedException {
+        requireRevocable(name, access);
+        Result result = access.change((draft, client) -> revoke(draft, client, access));
+        EnsembleDirectory directory = access.directory();
+        if (removes && directory != null) {
+            new AppCredentials(directory, result.app()).discard();
+        }
+        return new Applied(result, confirm(access));
+    }
+
+    /** Refuses the names of the ensemble itself, and an ensemble on which a revocation would have no effect. */
+    static void requireRevocable(String name, PolicyAccess access) throws OperationException, InterruptedException {
+        EnsembleDirectory directory = access.directory();
+        String rotate = command("certs rotate", directory == null ? DEFAULT_DIRECTORY : directory.root());
         if (App.isReserved(name)) {
             throw new IllegalArgumentException("'" + name + "' belongs to the ensemble itself, and cannot be revoked. "
-                    + (isTls
-                            ? "To replace its key, run: " + command("certs rotate", directory.root())
+                    + (access.isTls()
+                            ? "To replace its key, run: " + rotate
                             : "Only admin has a password. To replace it, edit admin/password, set superDigest in every"
                                     + " zoo.cfg to match, and restart one server at a time."));
         }
-        directory.inventory().requireApp(name);
-        ensemble.administer(PolicyUpdate.Change.NONE);
-        App app = directory.inventory().requireApp(name);
-        Enforcement before = Enforcement.of(ensemble, runner);
-        if (before.enforcing().isEmpty() && !before.ignoring().isEmpty()) {
+        Enforcement before = Enforcement.of(access);
+        if (before.isOff()) {
             throw new OperationException("nothing was revoked, because " + before.describeIgnoring() + ". "
-                    + Enforcement.HOW_TO_ENABLE
-                    + (isTls ? " Or replace all keys with: " + command("certs rotate", directory.root()) : ""));
-        } else if (keepsCurrent && app.revoked()) {
-            throw new OperationException("the credentials in " + directory.of(app) + " are revoked, so --older has none"
-                    + " to keep. Issue new ones with: " + command("app add " + name, directory.root()));
+                    + Enforcement.HOW_TO_ENABLE + (access.isTls() ? " Or replace all keys with: " + rotate : ""));
         }
-        AppCredentials credentials = new AppCredentials(directory, app);
-        ensemble.administer(
-                update -> revocations(update.draft(), credentials, isTls).forEach(update.draft()::add));
-        Enforcement after = awaitServers(ensemble, runner);
-        if (!after.down().isEmpty()) {
-            runner.report("Warning: not serving: " + String.join(", ", after.down())
-                    + ". A server applies the revocation before it rejoins the ensemble.");
-        }
-        if (!after.ignoring().isEmpty()) {
-            throw new OperationException("the revocation is stored, but the credentials still work, because "
-                    + after.describeIgnoring() + ". " + Enforcement.HOW_TO_ENABLE);
-        }
+    }
+
+    static Enforcement confirm(PolicyAccess access) throws OperationException, InterruptedException {
+        Enforcement after = Enforcement.await(access);
+        after.requireEverywhere(access.runner(), "the revocation");
         return after;
     }
 
-    private List<Revocation> revocations(PolicyDraft draft, AppCredentials credentials, boolean isTls)
-            throws IOException {
-        Id current = credentials.identity();
-        if (isTls) {
-            return List.of(new Revocation(
-                    keepsCurrent ? credentials.issuedSeconds() - 1 : credentials.latestIssueSeconds(), current));
+    private Result revoke(PolicyDraft draft, ZooKeeper client, PolicyAccess access)
+            throws KeeperException, OperationException, InterruptedException {
+        App app = draft.requireApp(name);
+        List<Id> identities = draft.identitiesOf(name);
+        // A server reports only the user name of a password.
+        if (client.whoAmI().stream()
+                .anyMatch(own -> own.getAuthScheme().equals("digest")
+                        ? own.getUser().equals(name)
+                        : identities.contains(new Id(own.getAuthScheme(), own.getUser())))) {
+            throw new OperationException("this command runs as " + name
+                    + ", so it could not confirm the revocation. Use the context of another administrator.");
         }
-        // Passwords after the current one come from a newer copy of the directory.
-        List<Id> all = draft.identitiesOf(name);
-        if (keepsCurrent && !all.contains(current)) {
-            throw new IOException(
-                    "the ensemble does not know the current password yet. First run: matriarch app add " + name);
+        EnsembleDirectory directory = access.directory();
+        boolean isOwnAuthority = directory == null
+                ? draft.certificates().hasOwnAuthority()
+                : !directory.inventory().blueprint().companyCa();
+        for (Id identity : identities) {
+            draft.add(coveringAll(draft, name, identity, isOwnAuthority));
         }
-        return Stream.concat(all.stream(), Stream.of(current))
-                .takeWhile(identity -> !(keepsCurrent && identity.equals(current)))
-                .map(identity -> new Revocation(Revocation.ALL, identity))
+        if (removes) {
+            // The owners stay, because only they keep the subtree private.
+            draft.remove(name, rule -> !(rule instanceof Owner || rule instanceof Revocation));
+            draft.markRemoved(app, true);
+        }
+        String root = app.path();
+        List<String> grantees = draft.policy().rules().stream()
+                .filter(rule ->
+                        root != null && rule instanceof Grant grant && (grant.path() + "/").startsWith(root + "/"))
+                .map(rule -> Objects.requireNonNullElse(
+                        draft.nameOf(rule.identity()), rule.identity().id()))
+                .distinct()
                 .toList();
+        return new Result(app, root != null && client.exists(root, false) != null, grantees);
     }
 
-    private static Enforcement awaitServers(ManagedEnsemble ensemble, StepRunner runner)
-            throws OperationException, InterruptedException {
-        AtomicReference<Enforcement> last = new AtomicReference<>();
-        runner.await("the servers to apply the revocation", () -> {
-            Enforcement now = Enforcement.of(ensemble, runner);
-            last.set(now);
-            if (!now.failures().isEmpty()) {
-                return String.join("; ", now.failures());
-            }
-            return now.enforcing().isEmpty() && now.ignoring().isEmpty() ? "no server is serving" : null;
-        });
-        return Objects.requireNonNull(last.get());
+    /** Returns the revocation of the password, or of every certificate until now. */
+    static Revocation coveringAll(PolicyDraft draft, String name, Id identity, boolean isOwnAuthority) {
+        long revokedUpTo = draft.revokedUpToSeconds(identity);
+        if (!"x509".equals(identity.scheme()) || revokedUpTo == Revocation.ALL) {
+            return new Revocation(Revocation.ALL, identity);
+        }
+        Instant now = Instant.now();
+        long known = draft.certificates().latestStartSeconds(identity);
+        // Another copy of the directory may have issued a certificate just after the last revocation.
+        long upTo = Math.max(
+                (isOwnAuthority ? AppCredentials.startAt(now) : now).getEpochSecond(),
+                Math.max(known, revokedUpTo + 1));
+        if (known == 0) {
+            draft.certificates().addUnseen(name, identity, isOwnAuthority, upTo);
+        }
+        return new Revocation(upTo, identity);
     }
 }

@@ -4,6 +4,7 @@ import static io.matriarch.provision.directory.CommandHints.command;
 
 import io.matriarch.admin.member.OperationException;
 import io.matriarch.admin.member.StepRunner;
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.provision.directory.Certificates;
 import io.matriarch.provision.directory.CompanyCertificates;
 import io.matriarch.provision.directory.Inventory.Rotation;
@@ -25,8 +26,12 @@ import java.util.stream.Collectors;
 public final class CertificateOperations {
     private CertificateOperations() {}
 
-    /** The directory's certificates, sorted by file, and the reasons why they need attention. */
-    public record Status(List<IssuedCertificate> certificates, Set<String> problems) {}
+    /** The directory's certificates, sorted by file, the reasons why they need attention, and the servers that could not be checked. */
+    public record Status(List<IssuedCertificate> certificates, Set<String> problems, List<String> unchecked) {
+        public Outcome outcome() {
+            return Outcome.of(problems.isEmpty()).andCheck(unchecked.isEmpty() ? Outcome.DONE : Outcome.UNKNOWN);
+        }
+    }
 
     public static Status status(ManagedEnsemble ensemble) throws OperationException, IOException {
         Certificates issued = certificates(ensemble);
@@ -45,18 +50,18 @@ public final class CertificateOperations {
         String remedy = all.get(0).expiry().isBefore(soon) ? "certs rotate" : "certs renew";
         all.addAll(issued.ofClients());
         LoadedCertificates loaded = new LoadedCertificates(ensemble.directory(), ensemble.network());
+        List<String> unchecked = new ArrayList<>();
         for (Server server : ensemble.inventory().members()) {
             all.add(issued.of(server));
-            String outdated = loaded.whyOutdated(server);
             try {
-                if (outdated != null) {
-                    problems.add(outdated + ". Run: " + command("deploy", root));
+                if (!loaded.isCurrent(server)) {
+                    problems.add(server.host() + " has not loaded the current files. Run: " + command("deploy", root));
                 } else {
                     loaded.outdatedClients(server)
                             .forEach(client -> problems.add(client + " is connected with an older certificate."));
                 }
             } catch (IOException e) {
-                problems.add(String.valueOf(e.getMessage()));
+                unchecked.add(String.valueOf(e.getMessage()));
             }
         }
         all.sort(Comparator.comparing(IssuedCertificate::file));
@@ -73,11 +78,11 @@ public final class CertificateOperations {
         if (ensemble.inventory().rotation() != Rotation.NONE) {
             problems.add("A rotation is unfinished. Run: " + command("certs rotate", root));
         }
-        return new Status(all, problems);
+        return new Status(all, problems, unchecked);
     }
 
     /** Replaces all keys, and waits until the servers use them. Returns the new certificate of the first member. */
-    public static IssuedCertificate renew(ManagedEnsemble ensemble, TransportChange transport)
+    public static IssuedCertificate renew(ManagedEnsemble ensemble, StepRunner runner, TransportChange transport)
             throws OperationException, IOException, InterruptedException {
         Certificates issued = certificates(ensemble);
         requireAuthority(ensemble, "Replace the PEM files with new ones that have the same subjects, and run: ");
@@ -91,7 +96,8 @@ public final class CertificateOperations {
         transport.applyTo(ensemble.directory());
         ensemble.refresh();
         issued.renew();
-        ensemble.distributeCertificates();
+        distribute(ensemble, runner);
+        recordInPolicy(ensemble, runner);
         return issued.of(ensemble.inventory().members().getFirst());
     }
 
@@ -134,7 +140,27 @@ public final class CertificateOperations {
                         case SERVERS_ISSUED -> "Replacing the servers' certificates.";
                         case NONE -> "Removing the old authorities from the servers' trust stores.";
                     });
-            ensemble.distributeCertificates();
+            distribute(ensemble, runner);
+        }
+        recordInPolicy(ensemble, runner);
+    }
+
+    /** Sends the files that the directory has just written. */
+    private static void distribute(ManagedEnsemble ensemble, StepRunner runner)
+            throws OperationException, IOException, InterruptedException {
+        runner.recordChange(Outcome.DONE);
+        ensemble.distributeCertificates();
+    }
+
+    /** Lets a revocation from elsewhere cover the new certificates, whatever that machine's clock says. */
+    private static void recordInPolicy(ManagedEnsemble ensemble, StepRunner runner)
+            throws OperationException, IOException, InterruptedException {
+        try {
+            if (ensemble.query().leader() != null) {
+                ensemble.administer(PolicyUpdate.Change.NONE);
+            }
+        } catch (PolicyUpdate.RejectedException e) {
+            runner.report("Warning: " + e.getMessage());
         }
     }
 

@@ -88,7 +88,19 @@ public final class DirectoryPull {
                     "the authorities were replaced after this copy was made, and the hosts do not have their keys."
                             + " Use the current directory. If that is lost, see 'matriarch help init'.");
         }
-        // The app commands do not contact the hosts, so this copy may know more applications.
+        // The app commands do not contact the hosts, so this copy may know more. It issues no key for a name of the
+        // other copy,
+        // which may have been revoked since.
+        for (App app : pulled.apps()) {
+            App known = own.app(app.name()).orElse(null);
+            boolean isOwn = known != null && known.custody() == App.Custody.OWN && known.role() == app.role();
+            if (app.custody() != App.Custody.REMOVED) {
+                pulled = pulled.with(
+                        isOwn
+                                ? known.with(known.revoked(), app.parsedRules(), app.share())
+                                : app.with(App.Custody.FOREIGN));
+            }
+        }
         for (App app : own.apps()) {
             if (pulled.app(app.name()).isEmpty() || own.policyRevision() > pulled.policyRevision()) {
                 pulled = pulled.with(app);

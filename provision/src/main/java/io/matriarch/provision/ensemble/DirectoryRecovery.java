@@ -21,6 +21,7 @@ import io.matriarch.provision.host.HostState;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Creates a lost directory again from the hosts, without a restart. A repeated run continues where the last one stopped. */
@@ -118,38 +119,29 @@ public final class DirectoryRecovery {
         ensemble.administer(update -> {
             PolicyDraft draft = update.draft();
             Inventory all = before;
-            for (IsolationRule rule : draft.policy().rules()) {
-                App found = appOf(draft.nameOf(rule.identity()), rule);
-                if (found != null && all.app(found.name()).isEmpty()) {
-                    all = all.with(found);
+            for (App live : draft.apps()) {
+                boolean isOwn = all.app(live.name()).map(App::custody).equals(Optional.of(App.Custody.OWN));
+                if (live.custody() == App.Custody.REMOVED) {
+                    all = all.with(live);
+                } else if (!isOwn) {
+                    // The authorities are replaced, so this directory must issue the keys of all names.
+                    all = all.with(live.with(false, List.of(), live.share()).with(App.Custody.OWN));
                 }
             }
             for (App app : all.apps()) {
-                // The policy does not say whether a revocation covers the newest credentials, so assume that it does.
+                // Assume that a revocation which the hosts have not recorded covers the newest credentials.
                 List<IsolationRule> live = draft.rulesOf(app.name());
                 boolean isRevoked = live.stream()
                         .anyMatch(rule -> rule instanceof IsolationRule.Revocation
                                 && !app.parsedRules().contains(rule));
+                AppCredentials credentials = new AppCredentials(ensemble.directory(), app);
                 if (isRevoked) {
-                    new AppCredentials(ensemble.directory(), app).discard();
+                    credentials.discard();
+                } else if (app.custody() == App.Custody.OWN && !app.revoked()) {
+                    credentials.createIdentity();
                 }
                 update.record(app.with(app.revoked() || isRevoked, live, app.share()));
             }
         });
-    }
-
-    /** Returns null unless {@code rule} gives a role to a name that {@code app add} could have added. */
-    private static @Nullable App appOf(@Nullable String name, IsolationRule rule) {
-        if (name == null || rule instanceof IsolationRule.Grant || rule instanceof IsolationRule.Revocation) {
-            return null;
-        }
-        String path = rule instanceof IsolationRule.Owner owner ? owner.path() : null;
-        App.Kind role =
-                path != null ? App.Kind.APP : rule instanceof IsolationRule.Monitor ? App.Kind.MONITOR : App.Kind.ADMIN;
-        try {
-            return new App(name, role, path, null, false, List.of(), App.Share.UNLIMITED);
-        } catch (IllegalArgumentException writtenByHand) {
-            return null;
-        }
     }
 }

@@ -36,22 +36,33 @@ final class LoadedCertificates {
     @Nullable
     String whyOutdated(Server server) {
         try {
+            return isCurrent(server) ? null : server.host() + " has not loaded the current files";
+        } catch (IOException e) {
+            return e.getMessage();
+        }
+    }
+
+    /** Throws if the server does not report its certificates. */
+    boolean isCurrent(Server server) throws IOException {
+        try {
             JsonNode ports = Json.MAPPER
                     .readTree(FourLetterWord.send(
                             network, directory.inventory().blueprint().clientAddress(server.host()), "peer"))
                     .path("certificates");
+            if (ports.isEmpty()) {
+                throw new IOException("it does not report its certificates");
+            }
             String own = issued.of(server).sha256();
             Set<String> servers = fingerprints(issued.serverAuthorities());
             Set<String> clients = fingerprints(issued.clientAuthorities());
-            boolean isCurrent = Stream.of("client", "quorum", "admin")
+            return Stream.of("client", "quorum", "admin")
                             .filter(ports::has)
                             .allMatch(port ->
                                     ports.path(port).path("own").asString("").equals(own))
                     && trusted(ports.path("client")).equals(clients)
                     && trusted(ports.path("quorum")).equals(servers);
-            return isCurrent ? null : server.host() + " has not loaded the current files";
         } catch (IOException | JacksonException e) {
-            return server.host() + ": " + e.getMessage();
+            throw new IOException(server.host() + ": " + e.getMessage(), e);
         }
     }
 

@@ -69,6 +69,10 @@ public final class ManagedEnsemble {
         return new BackupDeployment(directory, hosts, runner);
     }
 
+    Path adminContext() {
+        return adminContext;
+    }
+
     /** Connects as the administrator, with the current files. */
     Network network() {
         return NetworkServerAccess.network(adminContext, runner);

@@ -2,18 +2,25 @@ package io.matriarch.provision.ensemble;
 
 import io.matriarch.core.isolation.IsolationPolicy;
 import io.matriarch.core.isolation.IsolationRule;
+import io.matriarch.core.isolation.IsolationRule.Administrator;
 import io.matriarch.core.isolation.IsolationRule.Grant;
+import io.matriarch.core.isolation.IsolationRule.Monitor;
 import io.matriarch.core.isolation.IsolationRule.Owner;
 import io.matriarch.core.isolation.IsolationRule.Revocation;
 import io.matriarch.provision.directory.App;
+import io.matriarch.provision.directory.App.Custody;
+import io.matriarch.provision.directory.App.Kind;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Id;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,15 +29,27 @@ import org.jspecify.annotations.Nullable;
  * <p>One comment has a revision, which grows with each change that a command makes. A directory remembers the last revision that it has
  * seen. If the ensemble has a lower one, it was restored from a backup. Otherwise the directory may be an old copy, and the ensemble
  * is right.
+ *
+ * <p>Other comments record the removed names and the {@link KnownCertificates}. The policy thus describes each name completely, and a
+ * command needs no directory. Servers, and the commands of release 0.3.0, keep these lines as comments.
  */
 final class PolicyDraft {
     private static final Pattern REVISION = Pattern.compile("# revision (\\d{1,18})\\b.*");
+    private static final Pattern CERTIFICATE_NAME = Pattern.compile("x509:CN=([^,]+)");
+    private static final Pattern PASSWORD_NAME = Pattern.compile("digest:([^:]+):.*");
     private static final long UNKNOWN = Long.MAX_VALUE;
 
-    private final boolean isTls;
+    /** Whether the credentials of a name work. */
+    enum Validity {
+        ACTIVE,
+        REVOKED,
+        /** Some certificates are revoked, and the policy does not record whether a later one exists. */
+        UNKNOWN
+    }
 
-    /** The names by subject if the user provides the certificates, or else null. */
-    private final @Nullable Map<String, String> providedNames;
+    private final boolean isTls;
+    private final boolean isCompanyCa;
+    private final KnownCertificates certificates = new KnownCertificates();
 
     private final List<String> lines = new ArrayList<>();
     private final long storedRevision;
@@ -45,17 +64,21 @@ final class PolicyDraft {
         this(text, isTls, null);
     }
 
+    /** @param providedNames the names by subject if the user provides the certificates, or else null */
     PolicyDraft(@Nullable String text, boolean isTls, @Nullable Map<String, String> providedNames) {
-        this.providedNames = providedNames;
+        this.isCompanyCa = providedNames != null;
         this.isTls = isTls;
         long revision = text == null ? 0 : UNKNOWN;
         for (String line : text == null ? List.<String>of() : text.lines().toList()) {
             Matcher marker = REVISION.matcher(line);
             if (marker.matches()) {
                 revision = Long.parseLong(marker.group(1));
-            } else {
+            } else if (!certificates.read(line)) {
                 lines.add(line);
             }
+        }
+        if (providedNames != null) {
+            providedNames.forEach((subject, name) -> certificates.addUnseen(name, new Id("x509", subject), false, 0));
         }
         this.storedRevision = revision;
         this.settledRevision = revision;
@@ -74,12 +97,20 @@ final class PolicyDraft {
                 remove(
                         app.name(),
                         rule -> !(rule instanceof Owner || rule instanceof Revocation || recorded.contains(rule)));
+                markRemoved(app, app.custody() == Custody.REMOVED);
             }
             recorded.stream()
                     .filter(rule -> rule instanceof Revocation
-                            || (rule instanceof Owner owner && owner.path().equals(app.path()))
+                            || (rule instanceof Owner owner
+                                    && owner.path().equals(app.path())
+                                    && app.custody() != Custody.FOREIGN)
                             || (isBehind && !(rule instanceof Grant)))
                     .forEach(this::add);
+            if (isBehind && isTls && !app.revoked() && validityOf(app.name()) == Validity.REVOKED) {
+                // The restore has also undone the record of a later certificate.
+                Id latest = identitiesOf(app.name()).getLast();
+                certificates.addUnseen(app.name(), latest, !isCompanyCa, revokedUpToSeconds(latest) + 1);
+            }
         }
         if (isBehind) {
             // A grant outside of all private subtrees would make the policy invalid.
@@ -100,12 +131,122 @@ final class PolicyDraft {
     /** Returns the name in a certificate or a password of this ensemble, or null if the identity has another form. */
     @Nullable
     String nameOf(Id identity) {
-        if (providedNames != null) {
-            return "x509".equals(identity.scheme()) ? providedNames.get(identity.id()) : null;
+        String recorded = certificates.nameOf(identity);
+        if (recorded != null || isCompanyCa) {
+            return recorded;
         }
-        String text = identity.scheme() + ":" + identity.id();
-        String form = isTls ? "x509:CN=([^,]+)" : "digest:([^:]+):.*";
-        return text.matches(form) ? text.replaceFirst(form, "$1") : null;
+        Matcher form = (isTls ? CERTIFICATE_NAME : PASSWORD_NAME).matcher(identity.scheme() + ":" + identity.id());
+        return form.matches() && !certificates.hasName(form.group(1)) ? form.group(1) : null;
+    }
+
+    KnownCertificates certificates() {
+        return certificates;
+    }
+
+    /** Describes the names that have a role or were removed, sorted. The policy has no shares, so each is unlimited. */
+    List<App> apps() {
+        SortedMap<String, List<IsolationRule>> rules = new TreeMap<>();
+        for (IsolationRule rule : policy().rules()) {
+            String name = nameOf(rule.identity());
+            if (name != null) {
+                rules.computeIfAbsent(name, first -> new ArrayList<>()).add(rule);
+            }
+        }
+        return rules.entrySet().stream()
+                .flatMap(named -> Stream.ofNullable(describe(named.getKey(), named.getValue())))
+                .toList();
+    }
+
+    /** Throws IllegalArgumentException if {@code name} is not among the {@link #apps}. */
+    App requireApp(String name) {
+        App app = describe(name, rulesOf(name));
+        if (app == null) {
+            throw new IllegalArgumentException("the ensemble has no application '" + name + "', only "
+                    + apps().stream()
+                            .filter(other -> other.custody() != Custody.REMOVED)
+                            .map(App::name)
+                            .toList());
+        }
+        return app;
+    }
+
+    private @Nullable App describe(String name, List<IsolationRule> rules) {
+        String path = rules.stream()
+                .flatMap(rule -> rule instanceof Owner owner ? Stream.of(owner.path()) : Stream.empty())
+                .findFirst()
+                .orElse(null);
+        Kind removedRole = Stream.of(Kind.values())
+                .filter(kind -> lines.contains(removal(kind, name)))
+                .findFirst()
+                .orElse(null);
+        Kind role = path != null
+                ? Kind.APP
+                : rules.stream().anyMatch(Administrator.class::isInstance)
+                        ? Kind.ADMIN
+                        : rules.stream().anyMatch(Monitor.class::isInstance) ? Kind.MONITOR : removedRole;
+        if (role == null) {
+            return null;
+        }
+        Validity validity = validityOf(rules);
+        // The commands of 0.3.0 keep the comment when they add the name again.
+        Custody custody = removedRole != null && validity != Validity.ACTIVE ? Custody.REMOVED : Custody.FOREIGN;
+        try {
+            return new App(
+                    name,
+                    role,
+                    path,
+                    null,
+                    validity == Validity.REVOKED,
+                    rules.stream().map(IsolationRule::text).toList(),
+                    App.Share.UNLIMITED,
+                    custody);
+        } catch (IllegalArgumentException writtenByHand) {
+            return null;
+        }
+    }
+
+    void markRemoved(App app, boolean isRemoved) {
+        if (!isRemoved) {
+            Stream.of(Kind.values()).forEach(role -> lines.removeIf(removal(role, app.name())::equals));
+        } else if (!lines.contains(removal(app.role(), app.name()))) {
+            lines.add(removal(app.role(), app.name()));
+        }
+    }
+
+    private static String removal(Kind role, String name) {
+        return "# removed " + role.word() + " " + name;
+    }
+
+    Validity validityOf(String name) {
+        return validityOf(rulesOf(name));
+    }
+
+    private Validity validityOf(List<IsolationRule> rules) {
+        Validity validity = Validity.REVOKED;
+        for (Id identity :
+                rules.stream().map(IsolationRule::identity).distinct().toList()) {
+            long upTo = revokedUpToSeconds(rules, identity);
+            long start = certificates.latestStartSeconds(identity);
+            if (upTo < start) {
+                return Validity.ACTIVE;
+            } else if (start == 0 && upTo != Revocation.ALL) {
+                validity = Validity.UNKNOWN;
+            }
+        }
+        return validity;
+    }
+
+    /** Returns the Unix time up to which the credentials of {@code identity} are revoked, or -1. */
+    long revokedUpToSeconds(Id identity) {
+        return revokedUpToSeconds(policy().rules(), identity);
+    }
+
+    private static long revokedUpToSeconds(List<IsolationRule> rules, Id identity) {
+        return rules.stream()
+                .filter(rule -> rule.identity().equals(identity))
+                .mapToLong(rule -> rule instanceof Revocation revocation ? revocation.upToSeconds() : -1)
+                .max()
+                .orElse(-1);
     }
 
     List<IsolationRule> rulesOf(String name) {
@@ -114,7 +255,7 @@ final class PolicyDraft {
                 .toList();
     }
 
-    /** Returns the identities of {@code name}, oldest first. Each password is one. */
+    /** Returns the identities of {@code name}, oldest first. Each password and each subject is one. */
     List<Id> identitiesOf(String name) {
         return rulesOf(name).stream().map(IsolationRule::identity).distinct().toList();
     }
@@ -153,7 +294,8 @@ final class PolicyDraft {
     /** Returns the znode's data. */
     String text(long revision) {
         StringBuilder text = new StringBuilder("# revision " + revision + " (the app commands maintain this line)\n");
-        lines.forEach(line -> text.append(line).append('\n'));
+        Stream.concat(lines.stream(), certificates.lines())
+                .forEach(line -> text.append(line).append('\n'));
         return text.toString();
     }
 }

@@ -5,11 +5,12 @@ import io.matriarch.core.isolation.IsolationPolicy;
 import io.matriarch.core.isolation.IsolationRule;
 import io.matriarch.core.isolation.IsolationRule.Revocation;
 import io.matriarch.provision.directory.App;
+import io.matriarch.provision.directory.App.Custody;
 import io.matriarch.provision.directory.AppCredentials;
+import io.matriarch.provision.directory.Blueprint;
 import io.matriarch.provision.directory.CompanyCertificates;
 import io.matriarch.provision.directory.EnsembleDirectory;
 import io.matriarch.provision.directory.Inventory;
-import io.matriarch.wire.Bytes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -29,8 +30,7 @@ final class PolicyUpdate {
     private final List<ACL> adminOnly;
     private final Subtrees subtrees;
     private final Shares shares;
-    private final @Nullable Stat stat;
-    private final @Nullable String stored;
+    private final @Nullable PolicyZnode stored;
     private final PolicyDraft draft;
     private Inventory inventory;
 
@@ -59,13 +59,52 @@ final class PolicyUpdate {
         this.adminOnly = Arrays.asList(new ACL(ZooDefs.Perms.ALL, directory.adminIdentity()));
         this.subtrees = new Subtrees(client, directory.adminIdentity());
         this.shares = new Shares(client, subtrees);
-        this.stat = client.exists(IsolationPolicy.PATH, false);
-        byte[] data = stat == null ? null : client.getData(IsolationPolicy.PATH, false, stat);
-        this.stored = stat == null ? null : data == null ? "" : new String(data, StandardCharsets.UTF_8);
-        this.draft = new PolicyDraft(
-                stored,
+        this.stored = PolicyZnode.read(client);
+        this.draft = draftOf(stored, directory);
+    }
+
+    /** Returns the stored policy, with the certificates that {@code directory} has for its names. */
+    static PolicyDraft draftOf(@Nullable PolicyZnode stored, EnsembleDirectory directory) throws IOException {
+        Inventory inventory = directory.inventory();
+        PolicyDraft draft = new PolicyDraft(
+                stored == null ? null : stored.text(),
                 inventory.blueprint().tls(),
                 inventory.blueprint().companyCa() ? new CompanyCertificates(directory).namesBySubject() : null);
+        for (App app : inventory.apps()) {
+            AppCredentials own = new AppCredentials(directory, app);
+            if (app.custody() == Custody.OWN
+                    && inventory.blueprint().tls()
+                    && app.name().equals(draft.nameOf(own.identity()))
+                    && !hasMissedRevocation(draft, directory, app)) {
+                recordCertificate(draft, directory, app);
+            }
+        }
+        return draft;
+    }
+
+    /** Such a directory may have issued a certificate since, such as for a missing file. That must not make the name active again. */
+    private static boolean hasMissedRevocation(PolicyDraft draft, EnsembleDirectory directory, App app)
+            throws IOException {
+        Blueprint blueprint = directory.inventory().blueprint();
+        return blueprint.tls()
+                && !blueprint.companyCa()
+                && app.custody() == Custody.OWN
+                && draft.revokedUpToSeconds(new AppCredentials(directory, app).identity()) > app.revokedUpToSeconds()
+                && draft.validityOf(app.name()) == PolicyDraft.Validity.REVOKED;
+    }
+
+    /** Assigns the subject of the certificate in {@code directory}, if there is one, to the name. */
+    static void recordCertificate(PolicyDraft draft, EnsembleDirectory directory, App app) throws IOException {
+        AppCredentials own = new AppCredentials(directory, app);
+        Blueprint blueprint = directory.inventory().blueprint();
+        if (blueprint.tls() && own.exists()) {
+            draft.certificates()
+                    .add(app.name(), own.identity(), !blueprint.companyCa(), own.issuedSeconds(), own.fingerprint());
+        }
+    }
+
+    ZooKeeper client() {
+        return client;
     }
 
     PolicyDraft draft() {
@@ -85,67 +124,91 @@ final class PolicyUpdate {
         inventory = inventory.with(app);
     }
 
-    /** Applies {@code change}, and returns the inventory that matches the ensemble. With a read-only directory, it writes nothing. */
+    /** Applies {@code change}, and returns the inventory that matches the ensemble. */
     Inventory run(Change change) throws KeeperException, OperationException, IOException, InterruptedException {
-        if (!directory.isReadOnly()) {
-            subtrees.protectRoot(inventory.blueprint().tls());
+        subtrees.protectRoot(inventory.blueprint().tls());
+        for (App app : inventory.apps()) {
+            AppCredentials own = new AppCredentials(directory, app);
+            if (own.exists() && hasMissedRevocation(draft, directory, app)) {
+                draft.add(new Revocation(own.issuedSeconds(), own.identity()));
+            }
         }
         draft.restore(inventory.apps(), inventory.policyRevision());
         change.apply(this);
         long revision = draft.revision(System.currentTimeMillis());
         String text = draft.text(revision);
         try {
-            if (!directory.isReadOnly()) {
-                store(text);
-            }
-            IsolationPolicy policy = draft.policy();
-            for (App app : inventory.apps()) {
-                record(aligned(app, policy));
-            }
+            store(text);
+            learn();
         } catch (KeeperException.BadArgumentsException | KeeperException.QuotaExceededException e) {
-            List<String> problems = IsolationPolicy.parse(Bytes.utf8(text)).problems();
-            throw new RejectedException(
-                    "the leader rejected a change of " + e.getPath() + ". "
-                            + (problems.isEmpty()
-                                    ? "Check the identities in the policy, and whether 'matriarch status' reports a full tree."
-                                    : "Correct the policy in the administrator's shell: "
-                                            + String.join("; ", problems)),
-                    e);
+            throw PolicyZnode.rejected(text, e);
         }
         return inventory.withPolicyRevision(revision);
     }
 
     private void store(String text) throws KeeperException, InterruptedException {
-        byte[] data = text.getBytes(StandardCharsets.UTF_8);
-        if (stat == null) {
-            client.create(IsolationPolicy.PATH, data, adminOnly, CreateMode.PERSISTENT);
+        if (stored == null) {
+            client.create(
+                    IsolationPolicy.PATH, text.getBytes(StandardCharsets.UTF_8), adminOnly, CreateMode.PERSISTENT);
             return;
         }
         if (!client.getACL(IsolationPolicy.PATH, new Stat()).equals(adminOnly)) {
-            client.setACL(IsolationPolicy.PATH, adminOnly, stat.getAversion());
+            client.setACL(IsolationPolicy.PATH, adminOnly, stored.stat().getAversion());
         }
-        if (stored == null || !text.lines().toList().equals(stored.lines().toList())) {
-            client.setData(IsolationPolicy.PATH, data, stat.getVersion());
+        stored.replace(client, text);
+    }
+
+    /** Records every name of the policy. The directory gets no credentials for those that others have added. */
+    private void learn() throws KeeperException, IOException, InterruptedException {
+        IsolationPolicy policy = draft.policy();
+        List<App> described = draft.apps();
+        for (App app : inventory.apps()) {
+            if (app.custody() == Custody.FOREIGN
+                    && described.stream().noneMatch(live -> live.name().equals(app.name()))) {
+                inventory = inventory.without(app);
+            }
+        }
+        for (App live : described) {
+            App known = inventory.app(live.name()).orElse(live);
+            if (known.custody() != Custody.OWN || live.custody() == Custody.REMOVED || known.role() != live.role()) {
+                // A share without a revision needs no quota: a person may have written the rules.
+                App.Share share = live.path() == null
+                        ? live.share()
+                        : known.share().revision() == 0
+                                ? Shares.live(client, live.path(), known.share())
+                                : shares.align(live.path(), known.share());
+                record(live.with(live.revoked(), recordedRules(live), share));
+            }
+        }
+        for (App app : inventory.apps()) {
+            if (app.custody() == Custody.OWN) {
+                record(aligned(app, policy));
+            }
         }
     }
 
     private App aligned(App app, IsolationPolicy policy) throws KeeperException, IOException, InterruptedException {
         AppCredentials own = new AppCredentials(directory, app);
-        boolean isRevoked = app.revoked() || policy.isRevoked(List.of(own.identity()), own.issuedSeconds());
+        boolean isRevoked = app.revoked()
+                || policy.isRevoked(List.of(own.identity()), own.issuedSeconds())
+                || (!draft.rulesOf(app.name()).isEmpty()
+                        && draft.validityOf(app.name()) == PolicyDraft.Validity.REVOKED
+                        && own.exists());
         App.Share share = app.share();
-        if (app.path() != null && directory.isReadOnly()) {
-            share = shares.live(app.path(), share);
-        } else if (app.path() != null) {
+        if (app.path() != null) {
             if (!isRevoked) {
                 subtrees.createIfMissing(app.path(), own.identity());
             }
             share = shares.align(app.path(), share);
         }
-        // Only a person writes "revoked all" for a certificate, and that person must be able to remove the line again.
-        List<IsolationRule> rules = draft.rulesOf(app.name()).stream()
+        return app.with(isRevoked, recordedRules(app), share);
+    }
+
+    /** Only a person writes "revoked all" for a certificate, and that person must be able to remove the line again. */
+    private List<IsolationRule> recordedRules(App app) {
+        return draft.rulesOf(app.name()).stream()
                 .filter(rule ->
                         !inventory.blueprint().tls() || !rule.equals(new Revocation(Revocation.ALL, rule.identity())))
                 .toList();
-        return app.with(isRevoked, rules, share);
     }
 }

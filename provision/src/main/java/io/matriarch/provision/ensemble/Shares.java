@@ -40,7 +40,7 @@ final class Shares {
 
     /** Applies {@code recorded} if the ensemble has no quota or an older one. Returns the share to record. */
     Share align(String path, Share recorded) throws KeeperException, InterruptedException {
-        Quota live = read(path);
+        Quota live = read(client, path);
         if (live != null && (live.revision() == null || live.revision() >= recorded.revision())) {
             return live.share();
         } else if (live != null || nestedWith(path) == null) {
@@ -50,8 +50,8 @@ final class Shares {
     }
 
     /** Returns the limits that the ensemble has, or {@code recorded} if it has no quota. */
-    Share live(String path, Share recorded) throws KeeperException, InterruptedException {
-        Quota live = read(path);
+    static Share live(ZooKeeper client, String path, Share recorded) throws KeeperException, InterruptedException {
+        Quota live = read(client, path);
         return live == null ? recorded : live.share();
     }
 
@@ -59,7 +59,7 @@ final class Shares {
     void change(String path, Share recorded, @Nullable Long maxZnodes, @Nullable Long maxBytes)
             throws KeeperException, OperationException, InterruptedException {
         Share before = align(path, recorded);
-        Quota live = read(path);
+        Quota live = read(client, path);
         if (live == null) {
             throw new OperationException(path + " cannot have limits, because " + nestedWith(path)
                     + " has a quota, and quotas cannot be nested. Remove that one with delquota in the shell.");
@@ -74,28 +74,27 @@ final class Shares {
     }
 
     /** Returns null if the subtree has no quota. */
-    @Nullable
-    SubtreeUsage usage(String path) throws KeeperException, InterruptedException {
+    static @Nullable SubtreeUsage usage(ZooKeeper client, String path) throws KeeperException, InterruptedException {
         try {
-            StatsTrack usage = new StatsTrack(text(Quotas.statPath(path), new Stat()));
+            StatsTrack usage = new StatsTrack(text(client, Quotas.statPath(path), new Stat()));
             return new SubtreeUsage(usage.getCount(), usage.getBytes());
         } catch (KeeperException.NoNodeException e) {
             return null;
         }
     }
 
-    private @Nullable Quota read(String path) throws KeeperException, InterruptedException {
+    private static @Nullable Quota read(ZooKeeper client, String path) throws KeeperException, InterruptedException {
         try {
             Stat stat = new Stat();
-            StatsTrack limits = new StatsTrack(text(Quotas.limitPath(path), stat));
-            String revision = text(Quotas.quotaPath(path), new Stat());
+            StatsTrack limits = new StatsTrack(text(client, Quotas.limitPath(path), stat));
+            String revision = text(client, Quotas.quotaPath(path), new Stat());
             return new Quota(limits, stat.getVersion(), revision.matches("\\d{1,18}") ? Long.valueOf(revision) : null);
         } catch (KeeperException.NoNodeException e) {
             return null;
         }
     }
 
-    private String text(String path, Stat stat) throws KeeperException, InterruptedException {
+    private static String text(ZooKeeper client, String path, Stat stat) throws KeeperException, InterruptedException {
         byte[] data = client.getData(path, false, stat);
         return data == null ? "" : new String(data, StandardCharsets.UTF_8);
     }

@@ -89,6 +89,26 @@ class ReleasedDirectoriesTest {
     }
 
     @Test
+    void format1_getsAMissingPasswordOnlyFromACommandThatChangesIt() throws IOException {
+        Path root = unpack("065a23c2", "plaintext");
+        Files.delete(root.resolve("apps/billing/password"));
+        Map<String, String> before = files(root);
+
+        try (EnsembleDirectory report = EnsembleDirectory.openToRead(root)) {
+            AppCredentials credentials =
+                    new AppCredentials(report, report.inventory().requireApp("billing"));
+            assertThatThrownBy(credentials::identity).isInstanceOf(IOException.class);
+        }
+        assertThat(files(root)).isEqualTo(before);
+
+        try (EnsembleDirectory directory = EnsembleDirectory.open(root)) {
+            App billing = directory.inventory().requireApp("billing");
+            assertThat(billing.parsedRules())
+                    .containsExactly(new Owner("/billing", new AppCredentials(directory, billing).identity()));
+        }
+    }
+
+    @Test
     void aConversionThatHasRecordedNoOwner_isCompleted() throws IOException {
         Path root = unpack("4041c716", "tls");
         Path file = root.resolve(InventoryFile.NAME);

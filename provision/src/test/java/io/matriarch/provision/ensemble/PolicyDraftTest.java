@@ -2,9 +2,14 @@ package io.matriarch.provision.ensemble;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.core.isolation.IsolationPolicy;
 import io.matriarch.core.isolation.IsolationRule;
 import io.matriarch.provision.directory.App;
+import io.matriarch.provision.ensemble.PolicyDraft.Validity;
+import io.matriarch.wire.Bytes;
+import io.matriarch.wire.Id;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -66,6 +71,71 @@ class PolicyDraftTest {
     @Test
     void lostPolicy_getsNoGrantThatWouldMakeItInvalid() {
         assertThat(lines(restored(null))).containsExactly(REPORTS, REVOKED, ADMIN);
+    }
+
+    @Test
+    void everySubjectOfAName_isKnownWithoutADirectory() {
+        String first = "CN=billing,OU=Sales,O=Example Inc";
+        String second = "CN=billing,O=Example Inc";
+        PolicyDraft added = new PolicyDraft(
+                "private /billing x509:" + first + "\nprivate /billing x509:" + second,
+                true,
+                Map.of(first, "billing", second, "billing"));
+        PolicyDraft draft = new PolicyDraft(added.text(1), true);
+
+        assertThat(draft.identitiesOf("billing")).extracting(Id::id).containsExactly(first, second);
+        draft.add(AppRevocation.coveringAll(draft, "billing", new Id("x509", second), false));
+        assertThat(draft.validityOf("billing")).isEqualTo(Validity.ACTIVE);
+        draft.add(AppRevocation.coveringAll(draft, "billing", new Id("x509", first), false));
+        assertThat(draft.validityOf("billing")).isEqualTo(Validity.REVOKED);
+    }
+
+    @Test
+    void certificatesWithOneStart_areBothRemembered() {
+        Id subject = new Id("x509", "CN=billing");
+        PolicyDraft added = new PolicyDraft(BILLING, true);
+        added.certificates().add("billing", subject, false, 100, "aa");
+        added.certificates().add("billing", subject, false, 100, "bb");
+        KnownCertificates known = new PolicyDraft(added.text(1), true).certificates();
+
+        assertThat(known.hasOtherFrom(subject, 100, "bb")).isTrue();
+        known.add("billing", subject, false, 101, "cc");
+        known.add("billing", subject, false, 100, "aa");
+        assertThat(known.hasOtherFrom(subject, 101, "cc")).isFalse();
+        assertThat(known.lines()).hasSize(1);
+    }
+
+    @Test
+    void revocation_coversACertificateFromAClockThatIsAhead() {
+        Id subject = new Id("x509", "CN=billing");
+        long future = 1L << 40;
+        PolicyDraft draft = new PolicyDraft(BILLING, true);
+        draft.certificates().add("billing", subject, true, future, "aa");
+
+        assertThat(AppRevocation.coveringAll(draft, "billing", subject, true).upToSeconds())
+                .isEqualTo(future);
+    }
+
+    @Test
+    void revocationWithoutAKnownCertificate_leavesTheStateUnknown() {
+        assertThat(new PolicyDraft(REPORTS + "\n" + REVOKED, true).validityOf("reports"))
+                .isEqualTo(Validity.UNKNOWN);
+    }
+
+    @Test
+    void removal_survivesAnOldDirectory_andARestore_andIsOnlyACommentForServers() {
+        String revoked = "revoked 200 x509:CN=ann";
+        PolicyDraft removed =
+                restored("# revision 6\n# removed admin ann\n# certificate ann issued 150 aa x509:CN=ann\n" + revoked);
+        App ann = removed.requireApp("ann");
+        assertThat(ann.custody()).isEqualTo(App.Custody.REMOVED);
+        assertThat(lines(removed)).doesNotContain(ADMIN);
+        assertThat(IsolationPolicy.parse(Bytes.utf8(removed.text(6))).problems())
+                .isEmpty();
+
+        PolicyDraft older = new PolicyDraft("# revision 4\n" + ADMIN, true);
+        older.restore(List.of(ann), 6);
+        assertThat(lines(older)).containsExactlyInAnyOrder("# removed admin ann", revoked);
     }
 
     @Test
