@@ -45,8 +45,18 @@ class ApplicationsMatrix extends LocalDeployment {
                 .orElseThrow();
     }
 
+    private String unknown(String line) {
+        ProcessResult result = command(line).run(BOUND);
+        assertThat(result.exitCode()).as("%s", result).isEqualTo(2);
+        return result.output();
+    }
+
     private ChildProcess lead() {
-        ChildProcess leader = command("exec matriarch elect --context ensemble/apps/billing --path /billing/leader"
+        return lead("ensemble/apps/billing");
+    }
+
+    private ChildProcess lead(String context) {
+        ChildProcess leader = command("exec matriarch elect --context " + context + " --path /billing/leader"
                         + " -- sh -c 'echo working; exec sleep 600'")
                 .start();
         leader.awaitLine("working");
@@ -120,18 +130,65 @@ class ApplicationsMatrix extends LocalDeployment {
     }
 
     @Test
+    void secondAdministrator_needsOnlyAContext_andNoCopyUndoesTheChanges() throws Exception {
+        followPrintedSteps("127.0.0.1");
+        run(
+                "matriarch app add ann --role admin && mkdir own colleague && cp -r ensemble/apps/ann ensemble/apps/billing own");
+        run("cp -r ensemble/[a-k]* ensemble/revisions ensemble/session-secrets colleague");
+        run("matriarch app add solr --dir colleague");
+        run(as("own/billing", "create /billing/open secret world:anyone:cdrwa"));
+        String ann = " --context ./own/ann";
+
+        run("matriarch app grant solr /billing/open" + ann);
+        assertThat(run(as("colleague/apps/solr", "get /billing/open"))).contains("secret");
+        assertThat(refused("matriarch app revoke solr --context ./own/billing")).contains("denied");
+        assertThat(refused("matriarch app revoke ann" + ann)).contains("another administrator");
+        run("matriarch app grant solr /billing/open --remove" + ann);
+        assertThat(run("matriarch app remove billing" + ann)).contains("/billing keeps its data");
+
+        // This copy has missed the removal, and issues the missing key before it reads the policy.
+        run("rm colleague/apps/billing/client.pem && matriarch deploy --dir colleague");
+        assertRevoked("colleague/apps/billing");
+        assertRevoked("own/billing");
+        assertThat(refused(as("colleague/apps/solr", "get /billing/open"))).contains("permission");
+
+        run("matriarch app revoke solr");
+        assertRevoked("colleague/apps/solr");
+        assertThat(work.resolve("ensemble/apps/solr")).doesNotExist();
+        assertThat(run("matriarch app list" + ann))
+                .containsPattern("ann .* active")
+                .containsPattern("billing .* removed")
+                .containsPattern("solr .* revoked");
+
+        assertThat(refused("matriarch app add billing")).contains("--path /billing");
+        run("matriarch app add billing --path /billing");
+        assertThat(run(as("billing", "get /billing/open"))).contains("secret");
+        assertThat(run("matriarch app remove ann && matriarch app list")).doesNotContainPattern("ann +admin");
+        assertThat(work.resolve("ensemble/apps/ann")).doesNotExist();
+        assertRevoked("own/ann");
+    }
+
+    @Test
     void revocation_coversRenewals_andAServerThatWasDown() throws Exception {
         followPrintedSteps("127.0.0.1 127.0.0.2 127.0.0.3");
         run("mkdir old && cp -r ensemble/apps/billing old/1 && matriarch app add billing --new-key");
-        run(as("old/1", "ls /billing"));
-        run("matriarch app revoke billing --older");
+        try (ChildProcess leader = lead("./old/1")) {
+            assertThat(refused("matriarch app revoke billing --older"))
+                    .as(leader::output)
+                    .contains("cut off", "--force");
+            run(as("old/1", "ls /billing"));
+            run("matriarch app revoke billing --older --force");
+        }
         assertRevoked("old/1");
         run("cp -r ensemble/apps/billing old/2 && matriarch certs renew");
         run(as("old/2", "ls /billing"));
 
         kill(server(3).orElseThrow());
-        assertThat(run("matriarch app revoke billing 2>&1")).contains("not serving: 127.0.0.3");
-        assertThat(run("matriarch app list")).containsPattern("billing .* 0\\+ +revoked");
+        assertThat(unknown("matriarch certs status --json")).contains("\"ok\":false", "\"outcome\":\"unknown\"");
+        assertThat(unknown("matriarch app revoke billing"))
+                .contains("only on 127.0.0.1, 127.0.0.2", "127.0.0.3 does not respond");
+        assertThat(unknown("matriarch app list")).containsPattern("billing .* 0\\+ +revoked");
+        assertThat(unknown("matriarch app list --json")).contains("\"enforced\":null", "\"outcome\":\"unknown\"");
         run("rm -r ensemble/apps/billing/client.pem && matriarch deploy && matriarch certs renew");
         assertThat(work.resolve("ensemble/apps/billing/client.pem")).doesNotExist();
         assertThat(refused(as("old/2", "--servers 127.0.0.3:" + port + " --wait 3s ls /")))
