@@ -10,7 +10,7 @@ import io.matriarch.provision.directory.App;
 import io.matriarch.provision.directory.App.Share;
 import io.matriarch.provision.directory.EnsembleDirectory;
 import io.matriarch.provision.ensemble.AppListing;
-import io.matriarch.provision.ensemble.AppListing.Entry;
+import io.matriarch.provision.ensemble.AppListing.ListedApp;
 import io.matriarch.provision.ensemble.ConnectedClients;
 import io.matriarch.provision.ensemble.Enforcement;
 import io.matriarch.provision.ensemble.PolicyAccess;
@@ -90,12 +90,12 @@ final class AppListCommand extends DirectoryCommand.OnPolicy {
                 .forEach(gap -> runner.omit(Outcome.UNKNOWN, "cannot check that the policy is enforced: " + gap));
         listing.entries().stream()
                 .filter(entry -> entry.isRevoked() == null)
-                .forEach(
-                        entry -> runner.omit(
-                                Outcome.UNKNOWN,
-                                "the policy does not record whether "
-                                        + entry.app().name()
-                                        + " has a certificate from after its revocation. Run 'matriarch deploy' with the directory that added it."));
+                .forEach(entry -> runner.omit(
+                        Outcome.UNKNOWN,
+                        "the policy does not record whether "
+                                + entry.app().name()
+                                + " has a certificate from after its revocation."
+                                + " Run 'matriarch deploy' with the directory that added it."));
     }
 
     @Override
@@ -118,7 +118,7 @@ final class AppListCommand extends DirectoryCommand.OnPolicy {
         return letters;
     }
 
-    private static @Nullable Long used(Entry entry, Function<SubtreeUsage, Long> part) {
+    private static @Nullable Long used(ListedApp entry, Function<SubtreeUsage, Long> part) {
         SubtreeUsage usage = entry.usage();
         return usage == null ? null : part.apply(usage);
     }
@@ -132,7 +132,7 @@ final class AppListCommand extends DirectoryCommand.OnPolicy {
         json.put("enforced", enforced == Outcome.UNKNOWN ? null : Boolean.valueOf(enforced == Outcome.DONE))
                 .put("clientsComplete", clients.failures().isEmpty());
         ArrayNode all = json.putArray("apps");
-        for (Entry entry : listing.entries()) {
+        for (ListedApp entry : listing.entries()) {
             App app = entry.app();
             ArrayNode grants = all.addObject()
                     .put("name", app.name())
@@ -153,7 +153,7 @@ final class AppListCommand extends DirectoryCommand.OnPolicy {
     }
 
     private void printText(AppListing listing, ConnectedClients clients) {
-        Function<Function<Entry, String>, List<String>> column =
+        Function<Function<ListedApp, String>, List<String>> column =
                 cell -> listing.entries().stream().map(cell).toList();
         String partial = clients.failures().isEmpty() ? "" : "+";
         Table table = new Table();
@@ -182,7 +182,7 @@ final class AppListCommand extends DirectoryCommand.OnPolicy {
         table.lines().forEach(this::print);
     }
 
-    private static String state(Entry entry) {
+    private static String state(ListedApp entry) {
         Boolean isRevoked = entry.isRevoked();
         return entry.isRemoved() ? "removed" : isRevoked == null ? "unknown" : isRevoked ? "revoked" : "active";
     }

@@ -27,6 +27,8 @@ import tools.jackson.databind.node.ObjectNode;
 public final class InventoryFile {
     public static final String NAME = "ensemble.json";
 
+    private static final String CUSTODY = "custody";
+
     private static final ObjectReader READER = Json.MAPPER
             .reader()
             .withFeatures(JsonReadFeature.ALLOW_JAVA_COMMENTS, JsonReadFeature.ALLOW_TRAILING_COMMA)
@@ -47,7 +49,15 @@ public final class InventoryFile {
     private InventoryFile() {}
 
     public static String format(Object inventory) {
-        return Json.MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(inventory) + "\n";
+        JsonNode tree = Json.MAPPER.valueToTree(inventory);
+        // Release 0.3.0 rejects an unknown field, so this one appears only where it matters.
+        for (JsonNode app : tree.path("apps")) {
+            if (app instanceof ObjectNode fields
+                    && app.path(CUSTODY).asString("").equals(App.Custody.OWN.name())) {
+                fields.remove(CUSTODY);
+            }
+        }
+        return Json.MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(tree) + "\n";
     }
 
     /**
@@ -110,7 +120,7 @@ public final class InventoryFile {
         }
         rejectNulls(text, source);
         addDefaults(tree.path("blueprint"));
-        tree.path("apps").forEach(app -> addMissing(app, Map.of("custody", App.Custody.OWN)));
+        tree.path("apps").forEach(app -> addMissing(app, Map.of(CUSTODY, App.Custody.OWN)));
         try {
             return READER.treeToValue(tree, Inventory.class);
         } catch (JacksonException e) {

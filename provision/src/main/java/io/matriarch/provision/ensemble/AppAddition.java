@@ -25,7 +25,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Stream;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
 import org.jspecify.annotations.Nullable;
@@ -152,7 +151,8 @@ public record AppAddition(
         } else {
             enforcement.omitIfIgnored(runner, "the role of " + name);
         }
-        boolean limits = Stream.of(maxZnodes, maxBytes).anyMatch(limit -> limit != null && limit != Share.NO_LIMIT);
+        boolean limits =
+                (maxZnodes != null && maxZnodes != Share.NO_LIMIT) || (maxBytes != null && maxBytes != Share.NO_LIMIT);
         if (limits && !directory.inventory().blueprint().enables("enforceQuota")) {
             runner.omit(
                     Outcome.NOT_DONE,

@@ -40,13 +40,19 @@ public record AppKeyRetirement(String name, boolean isForced) {
         current.check();
         List<Revocation> unusedChecked = access.read((draft, client) -> revocations(draft, current, directory));
         ConnectedClients before = ConnectedClients.of(access);
-        List<String> outdated = outdated(before.of(app), current, access.isTls());
+        List<String> outdated = outdated(before.belongingTo(app), current, access.isTls());
         if (!isForced) {
             requireNone(outdated, before.failures(), directory);
         }
         access.update(update -> revocations(update.draft(), current, directory).forEach(update.draft()::add));
         Enforcement after = AppRevocation.confirm(access);
-        reportClosed(before.of(app), app, access);
+        if (directory.inventory().blueprint().companyCa()) {
+            // The CA may have issued certificates that no command has seen.
+            access.runner()
+                    .report("Every certificate of " + current.identity().id() + " that starts at or after "
+                            + Instant.ofEpochSecond(current.issuedSeconds()) + " stays valid.");
+        }
+        reportClosed(before.belongingTo(app), app, access);
         return after;
     }
 
@@ -124,7 +130,7 @@ public record AppKeyRetirement(String name, boolean isForced) {
         }
         ConnectedClients after = ConnectedClients.of(access);
         List<String> remaining =
-                after.of(app).stream().map(ConnectedClients::addressOf).toList();
+                after.belongingTo(app).stream().map(ConnectedClients::addressOf).toList();
         List<String> closed = before.stream()
                 .map(ConnectedClients::addressOf)
                 .filter(address -> !remaining.contains(address))

@@ -23,27 +23,27 @@ import org.jspecify.annotations.Nullable;
  * @param otherNames the names that have rules, but no role
  * @param lostNames the names for which the directory has recorded rules that the ensemble lacks, as after a restore
  */
-public record AppListing(List<Entry> entries, SortedSet<String> otherNames, List<String> lostNames) {
+public record AppListing(List<ListedApp> entries, SortedSet<String> otherNames, List<String> lostNames) {
     /**
      * One name.
      *
      * @param isRevoked null if the policy does not record whether a certificate was issued after the last revocation
      * @param usage null unless the name has a subtree with a quota
      */
-    public record Entry(
+    public record ListedApp(
             App app, @Nullable Boolean isRevoked, @Nullable SubtreeUsage usage) {
         public boolean isRemoved() {
             return app.custody() == App.Custody.REMOVED;
         }
 
         public int countIn(ConnectedClients clients) {
-            return clients.of(app).size();
+            return clients.belongingTo(app).size();
         }
     }
 
     public static AppListing of(PolicyAccess access) throws OperationException, IOException, InterruptedException {
         return access.read((draft, client) -> {
-            List<Entry> entries = new ArrayList<>();
+            List<ListedApp> entries = new ArrayList<>();
             SortedSet<String> otherNames = new TreeSet<>();
             draft.policy().rules().stream()
                     .flatMap(rule -> Stream.ofNullable(draft.nameOf(rule.identity())))
@@ -52,7 +52,7 @@ public record AppListing(List<Entry> entries, SortedSet<String> otherNames, List
                 otherNames.remove(app.name());
                 String path = app.path();
                 if (app.custody() != App.Custody.REMOVED || (path != null && client.exists(path, false) != null)) {
-                    entries.add(new Entry(
+                    entries.add(new ListedApp(
                             path == null
                                     ? app
                                     : app.with(

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Objects;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.data.ClientInfo;
 
 /** Makes all servers refuse every certificate or password of a name, and removes the name if requested. */
 public record AppRevocation(String name, boolean removes) {
@@ -70,8 +71,13 @@ public record AppRevocation(String name, boolean removes) {
             throws KeeperException, OperationException, InterruptedException {
         App app = draft.requireApp(name);
         List<Id> identities = draft.identitiesOf(name);
+        List<ClientInfo> caller = client.whoAmI();
+        if (caller == null) {
+            // Compat: ZooKeeper's client reports no error for this request.
+            throw new KeeperException.ConnectionLossException();
+        }
         // A server reports only the user name of a password.
-        if (client.whoAmI().stream()
+        if (caller.stream()
                 .anyMatch(own -> own.getAuthScheme().equals("digest")
                         ? own.getUser().equals(name)
                         : identities.contains(new Id(own.getAuthScheme(), own.getUser())))) {

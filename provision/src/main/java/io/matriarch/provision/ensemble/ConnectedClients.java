@@ -50,7 +50,7 @@ public record ConnectedClients(List<JsonNode> connections, List<String> failures
     }
 
     /** Returns the connections of an application. Anyone can claim a digest name, so that name counts only without a certificate. */
-    List<JsonNode> of(App app) {
+    List<JsonNode> belongingTo(App app) {
         List<String> subjects =
                 app.parsedRules().stream().map(rule -> rule.identity().id()).toList();
         return connections.stream()

@@ -70,6 +70,10 @@ class ReleasedDirectoriesTest {
             assertThat(InventoryFile.parse(Files.readString(root.resolve(InventoryFile.NAME)), root))
                     .isEqualTo(inventory);
         }
+        assertThat(root.resolve(InventoryFile.NAME))
+                .content()
+                .as("release 0.3.0 can read it")
+                .doesNotContain("custody");
         assertThat(root.resolve("hosts/zk2.example.com/zoo.cfg")).content().contains("maxClientCnxns=500\n");
         assertThat(files(root)).containsAllEntriesOf(secrets).containsKey(Revisions.NAME);
     }
