@@ -162,12 +162,14 @@ public record ServerReport(
                         || ((standing == null || other.standing == null) && view.sharesNoMember(other.view)));
     }
 
-    /** Returns whether both reports come from one server, which has responded at two addresses. */
+    /** Returns whether both reports come from one member at two addresses. The id of a standalone server means nothing. */
     boolean isSameServer(ServerReport other) {
         PeerAnswer own = standing;
         PeerAnswer theirs = other.standing;
         return failure == null
                 && other.failure == null
+                && !isStandalone()
+                && !other.isStandalone()
                 && sid != null
                 && sid.equals(other.sid)
                 && !isForeignTo(other)

@@ -67,10 +67,12 @@ class UncheckedVerdictsTest {
         assertThat(out.toString()).contains("\"servingVoters\":2", "runs as an observer", "\"outcome\":\"not_done\"");
     }
 
-    @Test
-    void standaloneServers_areNotOneEnsemble_unlessTheyAreOneServer() throws Exception {
-        String one = start(1, "");
-        String other = start(1, "");
+    /** With conf, both servers report the same id. */
+    @ParameterizedTest
+    @ValueSource(strings = {"srvr,peer", "*"})
+    void standaloneServers_areNotOneEnsemble_unlessTheyAreOneServer(String words) throws Exception {
+        String one = start(1, "4lw.commands.whitelist=" + words);
+        String other = start(1, "4lw.commands.whitelist=" + words);
         awaitServing();
 
         assertThat(run("status", "--servers", one + "," + other)).as("%s", out).isEqualTo(1);
