@@ -35,7 +35,7 @@ import picocli.CommandLine.Spec;
                     + " limits that ZooKeeper lacks. It opens no port and"
                     + " changes no file, so it is safe while a server is running. Exit code: 0 if a server would"
                     + " start, otherwise the code that the server would exit with. A certificate that the servers would"
-                    + " reject gives 2.%n"
+                    + " reject gives 2, and so does a check that could not be made.%n"
         },
         footerHeading = "%nExamples:%n",
         footer = {

@@ -46,7 +46,7 @@ class AdoptIT {
     void root_runsAUsersFilesOnlyAsThatUser() {
         assumeTrue("root".equals(System.getProperty("user.name")));
         shell("chown nobody zk/conf/java.env");
-        assertThat(adopt(1)).contains("java.env", "another user");
+        assertThat(adopt(2)).contains("java.env", "another user").doesNotContain("can migrate", "Steps:");
         assertThat(directory.resolve("zk/logs/user")).doesNotExist();
 
         shell("chown -R nobody zk; echo 1 > zk/data/version-2/log.1; chmod 600 zk/data/version-2/log.1");

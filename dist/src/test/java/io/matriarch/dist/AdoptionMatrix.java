@@ -145,10 +145,13 @@ class AdoptionMatrix {
                 assertThat(log).content().startsWith(logged).doesNotContain("Matriarch");
                 assertThat(behavior(server)).isEqualTo(before);
             }
-            zooKeeper.terminate().awaitExit();
+            runStep(server, report.get("steps"), "Stop ZooKeeper");
+            zooKeeper.awaitExit();
         }
         try {
             runStep(server, report.get("steps"), "Start Matriarch");
+            runStep(server, report.get("steps"), "Wait until");
+            assertThat(Installation.ask(server.clientPort, "srvr")).contains("Mode:");
             assertThat(behavior(server)).isEqualTo(before);
             assertThat(log).content().contains("Matriarch");
         } finally {
@@ -157,14 +160,15 @@ class AdoptionMatrix {
     }
 
     /** The observer must share no port or file with ZooKeeper, and must leave nothing behind. */
-    private static void serveReads(GeneratedInstallation server, JsonNode stage) {
+    private static void serveReads(GeneratedInstallation server, JsonNode stage) throws IOException {
         Matcher address = Pattern.compile("clients at 127.0.0.1:(\\d+)").matcher(stage.toString());
         assertThat(address.find()).as("an address in %s", stage).isTrue();
         int port = Integer.parseInt(address.group(1));
         runStep(server, stage.get("steps"), "Configure observer");
         try {
             runStep(server, stage.get("steps"), "Start the observer");
-            await().atMost(BOUND).until(() -> Installation.ask(port, "srvr").contains("Mode: observer"));
+            runStep(server, stage.get("steps"), "Wait until");
+            assertThat(Installation.ask(port, "srvr")).contains("Mode: observer");
         } finally {
             runStep(server, stage.get("back"), "Stop the observer");
         }
@@ -185,6 +189,8 @@ class AdoptionMatrix {
                 .findFirst()
                 .orElseThrow();
         server.asUser(ProcessCommand.shell(step.get("command").asString()))
+                .firstOnPath(matriarch.file("bin"))
+                .withJavaHome()
                 .run(BOUND)
                 .checked();
     }

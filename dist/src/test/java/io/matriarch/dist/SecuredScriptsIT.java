@@ -128,18 +128,11 @@ class SecuredScriptsIT {
                 .replaceAll("\\\\\n *", "")
                 .lines()
                 .map(String::strip)
-                .filter(line -> line.matches("matriarch ensemble (status|verify) .*"))
+                .filter(line -> line.matches("matriarch (shell|ensemble verify) .*"))
                 .distinct()
                 .toList();
         assertThat(printed).isNotEmpty();
-        for (String command : printed) {
-            if (command.contains("ensemble status")) {
-                // Its exit code can be 1, because one server tolerates no failure.
-                assertThat(run(command).out()).as(command).contains("Server 1 leads");
-            } else {
-                succeed(command);
-            }
-        }
+        printed.forEach(command -> succeed(command));
     }
 
     @Test

@@ -37,7 +37,7 @@ import picocli.CommandLine.Spec;
             "For an ensemble, it prints four steps, each with its rollback: follow the transactions, serve reads as an"
                     + " observer, vote, and migrate all servers. Take the first three on one server.%n",
             "Run it on each server, as the user who owns the data or as root. Exit codes: 0 ready to migrate, 1 a"
-                    + " problem blocks the migration, 2 no installation found.%n"
+                    + " problem blocks the migration, 2 a check could not be made or no installation was found.%n"
         },
         footerHeading = "%nExamples:%n",
         footer = {
@@ -64,7 +64,8 @@ import picocli.CommandLine.Spec;
             "- exceeded: The server would start, but reject work that ZooKeeper accepts. adopt fails, and"
                     + " server --check warns.",
             "- warning: The limit is 80 percent used, or may affect some clients.",
-            "- unknown: The result depends on clients or other servers, or the test could not run.",
+            "- unknown: The result depends on clients or other servers, or the test could not run. If the database"
+                    + " or the volume could not be tested, or a server in --servers could not be queried, both commands exit with 2.",
             "- passed: The present configuration and data are within the limit.",
             "%nIn JSON, each element of limits has id, status, used, limit and details. Sizes are in bytes.",
             "%nThe report names the heap that it assumes, and --heap tests another size. With --servers,"
@@ -178,6 +179,6 @@ public final class AdoptCommand implements Callable<Integer> {
         } else {
             new AdoptionText(out, options.isFull(), connection.arguments()).print(adoption);
         }
-        return adoption.obstacles().isEmpty() ? ExitCode.OK : ExitCode.SOFTWARE;
+        return adoption.outcome().exitCode();
     }
 }

@@ -1,5 +1,6 @@
 package io.matriarch.cli.adopt;
 
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.cli.check.CheckJson;
 import io.matriarch.provision.adopt.Adoption;
 import io.matriarch.provision.adopt.AdoptionStage;
@@ -23,7 +24,8 @@ final class AdoptionJson {
     static String of(Adoption adoption) {
         ObjectNode root = Json.MAPPER.createObjectNode();
         List<String> obstacles = adoption.obstacles();
-        root.put("canMove", obstacles.isEmpty());
+        root.put(Outcome.FIELD, adoption.outcome().id());
+        root.put("canMove", adoption.outcome() == Outcome.DONE);
         root.put("moved", adoption.isMoved());
         root.put(
                 "release",
@@ -39,10 +41,11 @@ final class AdoptionJson {
             root.put("snapshots", files.snapshots()).put("logs", files.logs()).put("sizeBytes", files.sizeBytes());
         }
         CheckJson.strings(root.putArray("obstacles"), obstacles);
+        CheckJson.strings(root.putArray("unchecked"), adoption.unchecked());
         CheckJson.strings(root.putArray("differences"), adoption.differences());
         CheckJson.strings(root.putArray("flags"), adoption.flags());
         ServerConfig config = adoption.check().config().config().orElse(null);
-        if (config != null && obstacles.isEmpty()) {
+        if (config != null && adoption.hasSteps()) {
             MigrationSteps steps = new MigrationSteps(adoption, config);
             write(root.putArray("steps"), adoption.isMoved() ? List.of() : steps.migration());
             write(root.putArray("back"), steps.rollback());

@@ -1,5 +1,6 @@
 package io.matriarch.cli.adopt;
 
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.cli.check.CheckText;
 import io.matriarch.cli.terminal.ShellLines;
 import io.matriarch.provision.adopt.Adoption;
@@ -42,13 +43,14 @@ final class AdoptionText {
     void print(Adoption adoption) {
         List<String> obstacles = adoption.obstacles();
         ServerConfig config = adoption.check().config().config().orElse(null);
-        text.wrapped("", headline(adoption, obstacles, config));
+        text.wrapped("", headline(adoption, config));
         if (!obstacles.isEmpty()) {
             text.title("Problems that block the migration:");
             obstacles.forEach(text::sentence);
-        } else if (!adoption.isMoved()) {
+        } else if (!adoption.isMoved() && adoption.outcome() == Outcome.DONE) {
             text.wrapped("", evidence(adoption));
         }
+        text.unchecked(adoption.unchecked());
         if (isFull) {
             text.title("Found:");
             found(adoption, config);
@@ -59,13 +61,15 @@ final class AdoptionText {
         if (isFull) {
             details(adoption);
         }
-        if (config != null && obstacles.isEmpty()) {
+        if (config != null && adoption.hasSteps()) {
             stages(new MigrationStages(adoption, config));
         }
         if (!isFull) {
             text.title("Add --full to list the files, ports and limits that were checked.");
+        } else {
+            out.println();
         }
-        out.flush();
+        text.result(adoption.outcome());
     }
 
     private static String evidence(Adoption adoption) {
@@ -77,7 +81,7 @@ final class AdoptionText {
                 + (adoption.live().hasSettings ? " The settings match those that ZooKeeper reports." : "");
     }
 
-    private static String headline(Adoption adoption, List<String> obstacles, @Nullable ServerConfig config) {
+    private static String headline(Adoption adoption, @Nullable ServerConfig config) {
         String release = adoption.release() == null ? "ZooKeeper" : "ZooKeeper " + adoption.release();
         String who = config == null || config.isStandalone()
                 ? ""
@@ -87,7 +91,11 @@ final class AdoptionText {
             return "Matriarch is already running on " + adoption.installation().named() + ".";
         }
         return release + " in " + adoption.installation().named() + who
-                + (obstacles.isEmpty() ? " can migrate to Matriarch." : " cannot migrate to Matriarch yet.");
+                + switch (adoption.outcome()) {
+                    case DONE -> " can migrate to Matriarch.";
+                    case NOT_DONE, PARTLY_DONE -> " cannot migrate to Matriarch yet.";
+                    case UNKNOWN -> " could not be checked completely.";
+                };
     }
 
     private void found(Adoption adoption, @Nullable ServerConfig config) {
@@ -168,13 +176,17 @@ final class AdoptionText {
             String obstacle = plan.omitted().get(kind);
             if (obstacle != null) {
                 text.title(title);
-                text.sentence("Skip this step: " + obstacle + ".");
+                text.sentence("Not possible here: " + obstacle + ".");
             }
             stages.stream().filter(stage -> stage.kind() == kind).forEach(stage -> {
                 steps(title, stage.steps());
                 steps("To roll back step " + kind.number() + ":", stage.back());
             });
         }
+        plan.laterServer().ifPresent(stage -> {
+            steps(MigrationStages.LATER_SERVER + ":", stage.steps());
+            steps("To roll back this server:", stage.back());
+        });
     }
 
     private void steps(String title, List<AdoptionStep> steps) {

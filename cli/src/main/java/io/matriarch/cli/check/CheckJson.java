@@ -1,5 +1,6 @@
 package io.matriarch.cli.check;
 
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.provision.check.LimitResult.Status;
 import io.matriarch.provision.check.ServerCheck;
 import io.matriarch.server.DryStart;
@@ -26,9 +27,15 @@ public final class CheckJson {
     /** Adds all fields of {@code check} to {@code root}. */
     public static void write(ObjectNode root, ServerCheck check) {
         root.put("file", check.config().file().toString());
-        root.put("starts", check.startExitCode() == 0);
+        root.put(Outcome.FIELD, check.outcome().id());
+        if (check.outcome() == Outcome.UNKNOWN) {
+            root.putNull("starts");
+        } else {
+            root.put("starts", check.startExitCode() == 0);
+        }
         root.put("exitCode", check.exitCode());
         strings(root.putArray("problems"), check.obstacles());
+        strings(root.putArray("unchecked"), check.unchecked());
         DryStart start = check.start();
         strings(root.putArray("warnings"), check.warnings());
         strings(root.putArray("notices"), start == null ? List.of() : start.notices());

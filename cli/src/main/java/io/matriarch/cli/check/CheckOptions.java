@@ -92,8 +92,9 @@ public final class CheckOptions {
             return ClientLoad.UNKNOWN;
         }
         try {
-            return ClientLoad.query(
+            ClientLoad load = ClientLoad.query(
                     new Network(null, TIMEOUT_MILLIS, connection.client().access()), connection.addresses());
+            return connection.ownConnectString() == null ? load : load.requested();
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
         }

@@ -1,5 +1,6 @@
 package io.matriarch.cli.check;
 
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.admin.report.WordWrap;
 import io.matriarch.cli.terminal.Columns;
 import io.matriarch.cli.terminal.ShellLines;
@@ -42,7 +43,7 @@ public final class CheckText {
         findings(check);
         places(check);
         title("Add --full to list the effect of each setting and the result for each limit.");
-        out.flush();
+        result(check.outcome());
     }
 
     /** Prints the full report. */
@@ -53,7 +54,27 @@ public final class CheckText {
         table("Defaults:", check.config().defaults());
         places(check);
         limits(check);
+        out.println();
+        result(check.outcome());
+    }
+
+    /** Prints the last line of a report. */
+    public void result(Outcome outcome) {
+        out.println(
+                switch (outcome) {
+                    case DONE -> "The check passed.";
+                    case NOT_DONE, PARTLY_DONE -> "The check failed.";
+                    case UNKNOWN -> "The result is unknown, because a check could not be made.";
+                });
         out.flush();
+    }
+
+    /** Prints the checks that could not be made, if there are any. */
+    public void unchecked(List<String> reasons) {
+        if (!reasons.isEmpty()) {
+            title("Not checked:");
+            reasons.forEach(this::sentence);
+        }
     }
 
     private void headline(ServerCheck check) {
@@ -68,7 +89,9 @@ public final class CheckText {
                 ? "a standalone server"
                 : "server " + config.self() + " of an ensemble of "
                         + config.members().size();
-        wrapped("", "The server would start with " + file + ": " + who + ".");
+        String verdict =
+                check.outcome() == Outcome.UNKNOWN ? "The check is incomplete for " : "The server would start with ";
+        wrapped("", verdict + file + ": " + who + ".");
         if (!check.rejectedCertificates().isEmpty()) {
             wrapped("", "A certificate would keep a server out of the ensemble. See the errors.");
         } else if (!check.findings(Status.EXCEEDED).isEmpty()) {
@@ -87,6 +110,7 @@ public final class CheckText {
             check.startErrors().forEach(this::sentence);
             check.rejectedCertificates().forEach(this::sentence);
         }
+        unchecked(check.unchecked());
         List<ConfigLine> doubtful = check.settings(Effect.DOUBTFUL);
         List<String> notices = start == null ? List.of() : start.notices();
         if (!doubtful.isEmpty() || !check.warnings().isEmpty() || !notices.isEmpty()) {

@@ -7,8 +7,9 @@ import java.util.regex.Pattern;
 
 /** Wraps a shell command into several lines that can still be pasted into a shell. */
 public final class ShellLines {
-    /** Matches one shell word. Single-quoted parts may contain spaces. */
-    private static final Pattern WORD = Pattern.compile("(?:'[^']*'|[^\\s'])+");
+    /** Matches one shell word. Quoted and escaped parts may contain spaces. */
+    private static final Pattern WORD =
+            Pattern.compile("(?:[^\\s'\"\\\\]++|'[^']*'|\"(?:[^\"\\\\]++|\\\\.)*+\"|\\\\.|\\S)++");
 
     private static final String GOES_ON = " \\";
     private static final String INDENT = "    ";

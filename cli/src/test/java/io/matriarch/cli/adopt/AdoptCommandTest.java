@@ -205,7 +205,12 @@ class AdoptCommandTest {
                 Files.move(file, logs.resolve(file.getFileName()));
             }
         }
-        assertThat(adopt("stack", "--json")).as(out + "" + err).isZero();
+        assertThat(adopt("stack", "--json")).as(out + "" + err).isEqualTo(2);
+        assertThat(out.toString()).contains("\"outcome\":\"unknown\"", "\"canMove\":false", "--release");
+        out.getBuffer().setLength(0);
+        assertThat(adopt("stack", "--json", "--release=3.9.5"))
+                .as(out + "" + err)
+                .isZero();
         assertThat(out.toString())
                 .contains(
                         "\"canMove\":true",

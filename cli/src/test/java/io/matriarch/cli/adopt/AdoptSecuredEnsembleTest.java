@@ -81,7 +81,7 @@ class AdoptSecuredEnsembleTest {
         assertThat(adopt()).as(said()).isZero();
         assertThat(said())
                 .contains("JVMFLAGS=-Dzookeeper.ssl.quorum.protocol=TLSv1.2 matriarch ensemble verify --full --config "
-                        + zooCfg + " --servers 127.0.0.1:2181,127.0.0.1:PORT2");
+                        + zooCfg + " --servers \"${SERVERS:?}\"");
     }
 
     @ParameterizedTest
@@ -128,7 +128,7 @@ class AdoptSecuredEnsembleTest {
         return new CommandLine(new AdoptCommand(root, null))
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(out, true))
-                .execute(root.resolve("zookeeper").toString());
+                .execute("--release=3.9.5", root.resolve("zookeeper").toString());
     }
 
     private String said() {

@@ -48,7 +48,7 @@ class MigrationStagesTest {
 
         assertThat(String.join(" ", stages().findValuesAsString("number"))).isEqualTo(numbers);
         assertThat(adopt()).contains(reason == null ? "Matriarch" : reason).contains("To roll back");
-        assertThat(adopt().contains("Skip this step")).isEqualTo(reason != null);
+        assertThat(adopt().contains("Not possible here")).isEqualTo(reason != null);
         assertThat(adopt().contains("stands=false")).isEqualTo(numbers.contains("3"));
     }
 
@@ -167,7 +167,7 @@ class MigrationStagesTest {
         StringWriter out = new StringWriter();
         int exit = new CommandLine(new AdoptCommand(root, null))
                 .setOut(new PrintWriter(out, true))
-                .execute(Stream.concat(Stream.of(options), Stream.of(root.toString()))
+                .execute(Stream.concat(Stream.of(options), Stream.of("--release=3.9.5", root.toString()))
                         .toArray(String[]::new));
         assertThat(exit).as(out.toString()).isZero();
         return out.toString().replaceAll("\\s+", " ");

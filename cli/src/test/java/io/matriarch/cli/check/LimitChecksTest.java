@@ -228,7 +228,7 @@ class LimitChecksTest {
     }
 
     @Test
-    void truncatedResultOfTheLoad_isAFailedLoad() {
+    void truncatedResultOfTheLoad_isUnknown() {
         ServerJvm jvm = new ServerJvm() {
             @Override
             public Process start(String mainClass) {
@@ -243,7 +243,23 @@ class LimitChecksTest {
 
         TrialLoad load = LoadProcess.run(jvm, new ServerHeap(128L << 20, "test"), records -> {});
 
-        assertThat(load.start().refusal()).startsWith("no result");
+        assertThat(load.start().refusal()).isNull();
+        assertThat(load.unchecked()).contains("no result");
+    }
+
+    @Test
+    void listedServerThatCannotBeQueried_makesTheCheckUnknown() throws IOException {
+        load = new ClientLoad(null, null, List.of("zk1 did not respond"));
+        assertThat(check().exitCode()).isZero();
+
+        load = load.requested();
+        ServerCheck check = check();
+        StringWriter text = new StringWriter();
+        new CheckText(new PrintWriter(text)).printSummary(check);
+
+        assertThat(check.exitCode()).isEqualTo(2);
+        assertThat(CheckJson.of(check)).contains("\"outcome\":\"unknown\"", "\"starts\":null");
+        assertThat(text.toString()).contains("zk1 did not respond").doesNotContain("would start", "passed.");
     }
 
     @Test

@@ -292,15 +292,15 @@ class SecuredRunbooksMatrix {
         start("");
         ensemble.stopServer(3);
         Files.writeString(ensemble.home(3).resolve("java.env"), terminal.serverFlags());
-        String plan = terminal.paste("matriarch adopt --json --context admin.properties server3/zoo.cfg");
+        String plan =
+                terminal.paste("matriarch adopt --json --release 3.9.5 --context admin.properties server3/zoo.cfg");
         ensemble.startServer(3);
         ensemble.awaitServing();
         String script = new JsonMapper()
                 .readTree(plan).get("steps").findValuesAsString("command").stream()
-                        .filter(command -> command.contains("matriarch ensemble"))
-                        .map(command -> command.contains("ensemble status") ? command + " || [ $? = 1 ]" : command)
+                        .filter(command -> command.matches(".*matriarch (ensemble|shell) .*"))
                         .distinct()
                         .collect(Collectors.joining("\n"));
-        assertThat(terminal.paste(script)).contains("3 of 3 voters serving", "equal at zxid");
+        assertThat(terminal.paste(script)).contains("2 of 3 voters remain", "equal at zxid");
     }
 }

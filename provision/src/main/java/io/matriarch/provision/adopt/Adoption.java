@@ -1,5 +1,6 @@
 package io.matriarch.provision.adopt;
 
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.admin.report.Progress;
 import io.matriarch.provision.check.ClientLoad;
 import io.matriarch.provision.check.ConfigSource;
@@ -135,7 +136,8 @@ public record Adoption(
     }
 
     EnsembleCommandLines commands(ServerConfig config) {
-        return new EnsembleCommandLines(config, installation.zooCfg(), !installation.isContainer(), connection);
+        return new EnsembleCommandLines(
+                config, installation.zooCfg(), !installation.isContainer(), check.needsCredentials(), connection);
     }
 
     private static JvmOptions optionsOf(@Nullable RunningServer running, SystemSetup around) {
@@ -183,13 +185,40 @@ public record Adoption(
                 .toList();
     }
 
+    /** Returns the checks that could not be made, each with its fix. */
+    public List<String> unchecked() {
+        List<String> unchecked =
+                new ArrayList<>(Stream.ofNullable(plan.unchecked()).toList());
+        unchecked.addAll(check.unchecked());
+        ServerConfig config = check.config().config().orElse(null);
+        if (config != null && !config.isStandalone() && release == null && !isMoved()) {
+            unchecked.add("ZooKeeper's release is unknown, and not every release can share an ensemble with Matriarch."
+                    + " Repeat adopt with --release and the version that srvr reports.");
+        }
+        if (config != null && installation.isContainer() && !Files.isDirectory(config.dataLogDir())) {
+            unchecked.add("The container's " + config.dataLogDir() + " was not found, so the database was loaded"
+                    + " without its transaction log. Pass a directory that contains the volumes as data and datalog.");
+        }
+        return unchecked;
+    }
+
+    /** Returns done if every check was made, and nothing blocks the migration. */
+    public Outcome outcome() {
+        return Outcome.of(obstacles().isEmpty()).andCheck(unchecked().isEmpty() ? Outcome.DONE : Outcome.UNKNOWN);
+    }
+
+    /** Returns whether the steps can be printed: nothing blocks them, and the trial of their start command was not refused. */
+    public boolean hasSteps() {
+        return obstacles().isEmpty() && plan.unchecked() == null;
+    }
+
     /** Returns one sentence for each difference in behavior. {@link #check} reports the settings that have no effect. */
     public List<String> differences() {
         List<String> differences = new ArrayList<>(releaseDifferences());
         differences.addAll(check.findings(Status.WARNING));
         differences.addAll(check.narrowedPorts());
-        differences.addAll(check.dataWarnings());
-        differences.addAll(check.load().errors());
+        differences.addAll(check.data().warnings());
+        differences.addAll(check.load().warnings());
         for (String job : around.cronJobs()) {
             differences.add(job + " is a cron job that purges ZooKeeper's files; remove it and set"
                     + " autopurge.purgeInterval=24 in zoo.cfg, which both ZooKeeper and Matriarch support");
@@ -215,10 +244,6 @@ public record Adoption(
                             + jvm.java()));
         }
         ServerConfig config = check.config().config().orElse(null);
-        if (config != null && installation.isContainer() && !Files.isDirectory(config.dataLogDir())) {
-            differences.add("the container's " + config.dataLogDir() + " was not found, so the database was loaded"
-                    + " without its transaction log; pass a directory that contains the volumes as data and datalog");
-        }
         String whitelist = config == null ? null : whitelistAdvice(config.fourLetterWords());
         if (whitelist != null) {
             differences.add(whitelist);
@@ -227,7 +252,9 @@ public record Adoption(
     }
 
     private List<String> releaseDifferences() {
-        if (release == null && !isMoved()) {
+        if (release == null
+                && !isMoved()
+                && check.config().config().map(ServerConfig::isStandalone).orElse(false)) {
             return List.of(
                     "ZooKeeper's release is unknown, so its defaults are not carried over; if it is later than 3.9.5,"
                             + " repeat adopt with --release and the version that srvr reports");

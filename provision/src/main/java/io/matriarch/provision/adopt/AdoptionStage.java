@@ -9,6 +9,10 @@ import java.util.List;
  * @param back the instructions that undo them
  */
 public record AdoptionStage(Kind kind, List<AdoptionStep> steps, List<AdoptionStep> back) {
+    public AdoptionStage {
+        steps = AdoptionStep.withVariables(steps);
+        back = AdoptionStep.withVariables(back);
+    }
 
     /** The stages, in their order. */
     public enum Kind {

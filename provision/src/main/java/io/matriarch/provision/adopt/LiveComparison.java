@@ -11,7 +11,6 @@ import io.matriarch.server.config.ClientTlsSettings;
 import io.matriarch.server.config.ConfigLine;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.wire.election.HostPort;
-import io.matriarch.wire.text.ShellWords;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
@@ -106,16 +105,15 @@ public final class LiveComparison {
         }
     }
 
-    /** The default is inside each product's installation, so a service that sets no directory would log elsewhere. */
+    /** The steps pass ZooKeeper's directory, so it differs only if a file that overrides them has changed since the start. */
     void compareLogDirectory(JvmOptions before, JvmOptions after) {
         String theirs = before.properties().get("zookeeper.log.dir");
         String own = after.properties().get("zookeeper.log.dir");
         if (theirs != null
                 && own != null
                 && !Path.of(theirs).normalize().equals(Path.of(own).normalize())) {
-            problems.add("Matriarch's log directory would be " + Path.of(own).normalize()
-                    + ". To keep ZooKeeper's, set ZOO_LOG_DIR="
-                    + ShellWords.quoted(Path.of(theirs).normalize()) + " in zookeeper-env.sh.");
+            problems.add("Matriarch's log directory would be " + Path.of(own).normalize() + ", but ZooKeeper's is "
+                    + Path.of(theirs).normalize() + ", because ZOO_LOG_DIR has changed." + FIX);
         }
     }
 

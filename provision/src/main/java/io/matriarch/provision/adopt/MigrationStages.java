@@ -7,10 +7,12 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Selects the stages of a migration that apply to an installation, and assembles their steps. */
 public final class MigrationStages {
-    private static final int FEWEST_VOTERS = 3;
+    /** The title of {@link #laterServer}. */
+    public static final String LATER_SERVER = "Step 4, if another server has taken step 3";
 
     private final Adoption adoption;
     private final ServerConfig config;
@@ -27,7 +29,7 @@ public final class MigrationStages {
             omitted.put(Kind.VOTE, "it requires electionAlg=3");
         } else if (!config.ownEntry().map(MemberConfig::isParticipant).orElse(false)) {
             omitted.put(Kind.VOTE, "this server is an observer");
-        } else if (config.members().stream().filter(MemberConfig::isParticipant).count() < FEWEST_VOTERS) {
+        } else if (!server.hasQuorumWithoutThisServer()) {
             omitted.put(Kind.VOTE, "no leader can be elected without this server");
         }
         if (ObserverLayout.idFor(config).isEmpty()) {
@@ -58,8 +60,8 @@ public final class MigrationStages {
         if (config.isStandalone() || omitted.containsKey(Kind.VOTE) || isPast) {
             stages.add(new AdoptionStage(
                     Kind.ALL_SERVERS,
-                    adoption.isMoved() ? new SessionSecretSteps(adoption, config).enable() : server.migration(),
-                    server.rollback()));
+                    adoption.isMoved() ? new SessionSecretSteps(adoption, config).enable() : server.forward(),
+                    server.backward()));
         } else {
             stages.add(vote());
             stages.add(allServers());
@@ -67,9 +69,17 @@ public final class MigrationStages {
         return stages;
     }
 
+    /** Returns the part of step 4 that replaces this server after another has taken step 3; empty if {@link #stages} has it. */
+    public Optional<AdoptionStage> laterServer() {
+        if (config.isStandalone() || adoption.isMoved() || omitted.containsKey(Kind.VOTE)) {
+            return Optional.empty();
+        }
+        return Optional.of(new AdoptionStage(Kind.ALL_SERVERS, server.replacement(), server.reversal()));
+    }
+
     private AdoptionStage follow() {
-        List<AdoptionStep> steps = new ArrayList<>(server.prerequisites());
-        steps.add(server.verify("Compare every transaction with ZooKeeper's, and read the report", "--for 3d"));
+        List<AdoptionStep> steps =
+                List.of(server.verify("Compare every transaction with ZooKeeper's, and read the report", "--for 3d"));
         return new AdoptionStage(
                 Kind.FOLLOW, steps, List.of(new AdoptionStep("Press Ctrl-C. The command changes nothing.", null)));
     }
@@ -81,10 +91,8 @@ public final class MigrationStages {
             steps.add(new AdoptionStep("Back up this server's version-2 directories.", null));
             steps.addAll(setting.add());
             steps.addAll(server.replacement());
-            steps.add(server.awaitRejoin(""));
         }
         List<AdoptionStep> back = new ArrayList<>(server.reversal());
-        back.add(server.awaitRejoin(""));
         back.addAll(setting.removeAfterRollback());
         return new AdoptionStage(Kind.VOTE, steps, back);
     }
@@ -92,16 +100,16 @@ public final class MigrationStages {
     private AdoptionStage allServers() {
         List<AdoptionStep> steps = new ArrayList<>();
         steps.add(new AdoptionStep(
-                "On each other server, the leader last, run adopt and replace ZooKeeper as in its step 3, but do not add "
-                        + StandsSetting.LINE + ".",
+                "On each other server, the leader last, run adopt and follow its section \"" + LATER_SERVER + "\".",
                 null));
         steps.add(new StandsSetting(adoption, config).remove());
         steps.addAll(server.restart());
-        steps.add(server.awaitRejoin(""));
+        steps.add(server.awaitServing());
         steps.add(server.verify("Verify that all servers have the same data", "--full"));
         steps.addAll(new SessionSecretSteps(adoption, config).enable());
         List<AdoptionStep> back = new ArrayList<>(new SessionSecretSteps(adoption, config).disable());
-        back.add(new AdoptionStep("On one server at a time, the leader last, roll back as in its step 3.", null));
+        back.add(new AdoptionStep(
+                "On one server at a time, the leader last, follow the rollback that adopt has printed for it.", null));
         return new AdoptionStage(Kind.ALL_SERVERS, steps, back);
     }
 }

@@ -1,13 +1,19 @@
 package io.matriarch.provision.adopt;
 
+import io.matriarch.core.quorum.Configuration;
+import io.matriarch.core.quorum.HierarchicalVerifier;
+import io.matriarch.core.quorum.MajorityVerifier;
+import io.matriarch.core.quorum.QuorumVerifier;
 import io.matriarch.provision.check.EnsembleCommandLines;
 import io.matriarch.provision.check.ServerHeap;
+import io.matriarch.provision.check.ShellVariable;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.wire.text.ShellWords;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -17,6 +23,10 @@ import org.jspecify.annotations.Nullable;
 public final class MigrationSteps {
     private static final Pattern SECURITY_OPTION =
             Pattern.compile("^-D(zookeeper\\.(ssl\\.quorum|quorum\\.auth)|java\\.security|sun\\.security)\\.");
+
+    /** ZooKeeper can write to its log until it has exited, which neither kill nor its zkServer.sh waits for. */
+    private static final String AWAIT_EXIT =
+            "timeout 120 sh -c 'while grep -qs zookeeper /proc/$0/cmdline; do sleep 0.2; done' ";
 
     private final Adoption adoption;
     private final ServerConfig config;
@@ -35,82 +45,107 @@ public final class MigrationSteps {
 
     /** Returns the steps to migrate this server from ZooKeeper to Matriarch, as one of all servers. */
     public List<AdoptionStep> migration() {
-        List<AdoptionStep> steps = new ArrayList<>(prerequisites());
+        return AdoptionStep.withVariables(forward());
+    }
+
+    /** Returns the steps to roll back to ZooKeeper. */
+    public List<AdoptionStep> rollback() {
+        return AdoptionStep.withVariables(backward());
+    }
+
+    List<AdoptionStep> forward() {
+        List<AdoptionStep> steps = new ArrayList<>(replacement());
         if (!isAlone) {
-            steps.add(new AdoptionStep("Find the leader, and migrate that server last.", status()));
-        }
-        steps.addAll(replacement());
-        if (isAlone) {
-            steps.add(new AdoptionStep("Check the server. Clients reconnect automatically.", status()));
-        } else {
-            steps.add(awaitRejoin(" Then repeat these steps on the next server."));
-            steps.add(verify("After the last server, verify that all servers have the same data", "--full"));
+            steps.add(verify("Verify that all servers have the same data", "--full"));
+            steps.add(new AdoptionStep(
+                    "Run adopt on the next server, the leader last, until all servers run Matriarch.", null));
         }
         steps.addAll(new SessionSecretSteps(adoption, config).enable());
         return steps;
     }
 
-    /** Returns the steps to roll back to ZooKeeper. */
-    public List<AdoptionStep> rollback() {
+    List<AdoptionStep> backward() {
         List<AdoptionStep> steps = new ArrayList<>(new SessionSecretSteps(adoption, config).disable());
         steps.addAll(reversal());
         if (!isAlone) {
-            steps.add(awaitRejoin(" Then repeat on the next server, the leader last."));
+            steps.add(new AdoptionStep(
+                    "Roll back the next server, the leader last, until all servers run ZooKeeper.", null));
         }
         return steps;
     }
 
-    /** Returns the steps without which the printed commands would not work. */
-    List<AdoptionStep> prerequisites() {
-        return commands.lacksTlsSettings()
-                ? List.of(new AdoptionStep(
-                        "This server accepts only TLS clients. Repeat adopt with --context or --client-configuration, which adds"
-                                + " the TLS settings to the commands below.",
-                        null))
-                : List.of();
-    }
-
-    /** Returns the steps that stop ZooKeeper and start Matriarch. */
+    /** Returns the steps that stop ZooKeeper, start Matriarch and wait for it. */
     List<AdoptionStep> replacement() {
-        List<AdoptionStep> steps = new ArrayList<>(isAlone ? List.of() : List.of(safeToStop()));
+        List<AdoptionStep> steps = new ArrayList<>(beforeStop());
         if (adoption.check().heap().source().equals(ServerHeap.OPTION)) {
             steps.add(new AdoptionStep(
                     "Set " + String.join(" ", adoption.options().heap()) + " in the server's JVM options.", null));
         }
         steps.addAll(storeDefaults());
-        steps.add(new AdoptionStep("Stop ZooKeeper" + untilEnd(), stopZooKeeper()));
+        steps.add(stopZooKeeper());
+        if (changesUnit()) {
+            steps.add(writeDropIn());
+        }
         steps.add(startMatriarch());
+        steps.add(awaitServing());
         return steps;
     }
 
-    /** Returns the steps that stop Matriarch and start ZooKeeper. */
+    /** Returns the steps that stop Matriarch, start ZooKeeper and wait for it. */
     List<AdoptionStep> reversal() {
-        return List.of(stopMatriarch(), startZooKeeper());
+        List<AdoptionStep> steps = new ArrayList<>(List.of(stopMatriarch()));
+        if (changesUnit()) {
+            steps.add(restoreUnit());
+        }
+        steps.add(startZooKeeper());
+        steps.add(awaitServing());
+        return steps;
     }
 
     /** Returns the steps that restart Matriarch. The start command is known only while ZooKeeper's options can be read. */
     List<AdoptionStep> restart() {
+        List<AdoptionStep> steps = new ArrayList<>(beforeStop());
         if (changesUnit()) {
-            return List.of(
-                    safeToStop(),
-                    new AdoptionStep(
-                            "Restart Matriarch.",
-                            "systemctl restart " + adoption.around().service()));
+            steps.add(new AdoptionStep("Restart Matriarch.", systemctl("restart")));
+        } else {
+            steps.add(stopMatriarch());
+            steps.add(adoption.isMoved() ? new AdoptionStep("Start Matriarch as before.", null) : startMatriarch());
+        }
+        return steps;
+    }
+
+    AdoptionStep awaitServing() {
+        return awaitServing("the server", commands.awaitServing());
+    }
+
+    static AdoptionStep awaitServing(String server, String command) {
+        return new AdoptionStep(
+                "Wait until " + server + " serves clients, for at most " + EnsembleCommandLines.WAIT_MINUTES
+                        + " minutes.",
+                command);
+    }
+
+    /** Returns whether the other voters can be a quorum. */
+    boolean hasQuorumWithoutThisServer() {
+        Configuration members = Configuration.parse(config.configText());
+        QuorumVerifier verifier = config.groups()
+                .<QuorumVerifier>map(groups -> new HierarchicalVerifier(members.participants(), groups))
+                .orElseGet(() -> new MajorityVerifier(members.participants()));
+        return verifier.isQuorum(sid -> !sid.equals(config.self()));
+    }
+
+    /** Without a quorum of the other servers, safe-to-stop could never succeed. */
+    private List<AdoptionStep> beforeStop() {
+        if (isAlone) {
+            return List.of();
         }
         return List.of(
-                safeToStop(),
-                stopMatriarch(),
-                adoption.isMoved() ? new AdoptionStep("Start Matriarch as before.", null) : startMatriarch());
-    }
-
-    AdoptionStep awaitRejoin(String then) {
-        return new AdoptionStep("Wait until the server has rejoined the ensemble." + then, status());
-    }
-
-    private AdoptionStep safeToStop() {
-        return new AdoptionStep(
-                "Check that the ensemble keeps its quorum without this server.",
-                commands.of("safe-to-stop " + config.self()));
+                hasQuorumWithoutThisServer()
+                        ? new AdoptionStep(
+                                "Check that the ensemble keeps its quorum without this server.",
+                                commands.of("safe-to-stop " + config.self()))
+                        : new AdoptionStep(
+                                "Plan for an outage: the ensemble has no quorum while this server is stopped.", null));
     }
 
     /** Writes the release's defaults to files, because an option of one start command would be lost at the next start. */
@@ -164,47 +199,80 @@ public final class MigrationSteps {
                 (flags.isEmpty() ? "" : "JVMFLAGS=" + ShellWords.quoted(flags) + " ") + commands.verify(options));
     }
 
-    private String status() {
-        return commands.of("status");
-    }
-
-    private String untilEnd() {
-        RunningServer running = adoption.running();
-        return running == null
-                ? ", and wait until its process has exited."
-                : ", and wait until process " + running.pid() + " has exited.";
-    }
-
-    private @Nullable String stopZooKeeper() {
-        String service = adoption.around().service();
+    private AdoptionStep stopZooKeeper() {
         RunningServer running = adoption.running();
         Path script = zooKeeperScript();
+        String stop;
         if (adoption.installation().isContainer()) {
-            return "docker stop CONTAINER";
-        } else if (service != null) {
+            return new AdoptionStep("Stop ZooKeeper.", "docker stop " + ShellVariable.CONTAINER.word());
+        } else if (adoption.around().service() != null) {
             // Disable the service so that a reboot does not start ZooKeeper, unless the same unit will start Matriarch.
-            return "systemctl " + (changesUnit() ? "stop " : "disable --now ") + service;
+            stop = systemctl(changesUnit() ? "stop" : "disable --now");
+        } else if (running != null) {
+            // The script reports success without a PID file, which start-foreground does not write.
+            stop = script != null && TextFile.settings(pidFile()).equals(List.of(Long.toString(running.pid())))
+                    ? scriptCommand(script, "stop")
+                    : "kill " + running.pid();
         } else if (script != null) {
-            return scriptCommand(script, "stop");
+            return new AdoptionStep(
+                    "Stop ZooKeeper, and wait until its process has exited, for at most 2 minutes.",
+                    "P=$(cat " + ShellWords.quoted(pidFile()) + " 2>/dev/null || echo none) && "
+                            + scriptCommand(script, "stop") + " && " + AWAIT_EXIT + "\"$P\"");
+        } else {
+            return new AdoptionStep("Stop ZooKeeper. Its process must have exited before the next step.", null);
         }
-        return running == null ? null : "kill " + running.pid();
+        return running == null
+                ? new AdoptionStep("Stop ZooKeeper.", stop)
+                : new AdoptionStep(
+                        "Stop ZooKeeper, and wait until process " + running.pid()
+                                + " has exited, for at most 2 minutes.",
+                        stop + " && " + AWAIT_EXIT + running.pid());
+    }
+
+    private Path pidFile() {
+        StartCommand start = adoption.plan().command();
+        String named = start.variables().get("ZOOPIDFILE");
+        Path file = named == null ? config.dataDir().resolve("zookeeper_server.pid") : Path.of(named);
+        Path directory = start.directory();
+        return directory == null ? file.toAbsolutePath() : directory.resolve(file);
     }
 
     private AdoptionStep startZooKeeper() {
-        String service = adoption.around().service();
         Path script = zooKeeperScript();
         String command = null;
         if (adoption.installation().isContainer()) {
-            command = "docker start CONTAINER";
+            command = "docker start " + ShellVariable.CONTAINER.word();
         } else if (changesUnit()) {
-            return new AdoptionStep(
-                    "Restore the original script path in " + adoption.around().unit() + ".", restart(service));
-        } else if (service != null) {
-            command = "systemctl enable --now " + service;
+            command = reloadAndStart();
+        } else if (adoption.around().service() != null) {
+            command = systemctl("enable --now");
         } else if (script != null) {
             command = scriptCommand(script, "start");
         }
         return new AdoptionStep("Start ZooKeeper on the same files, as before.", command);
+    }
+
+    /** A drop-in file survives an upgrade of ZooKeeper's package, and its removal is the whole rollback. */
+    private AdoptionStep writeDropIn() {
+        ServiceUnit unit = Objects.requireNonNull(adoption.around().unitSettings());
+        Map<String, String> variables = adoption.plan().unitVariables();
+        String lines = ShellWords.line(unit.dropInLines(Objects.requireNonNull(adoption.script()), zooCfg, variables));
+        return new AdoptionStep(
+                "Make the unit run Matriarch's script"
+                        + (variables.containsKey(StartCommand.LOG_DIRECTORY) ? ", with ZooKeeper's log directory" : "")
+                        + (lines.contains("=***") ? ", replacing *** with the real values." : "."),
+                "mkdir -p " + ShellWords.quoted(Objects.requireNonNull(unit.dropIn.getParent())) + " && printf '%s\\n' "
+                        + lines + " > " + ShellWords.quoted(unit.dropIn));
+    }
+
+    private AdoptionStep restoreUnit() {
+        Path dropIn = Objects.requireNonNull(adoption.around().unitSettings()).dropIn;
+        return adoption.isMoved() && !Files.exists(dropIn)
+                ? new AdoptionStep(
+                        "Restore the path of ZooKeeper's script in "
+                                + adoption.around().unit() + ".",
+                        null)
+                : new AdoptionStep("Make the unit run ZooKeeper's script.", "rm -f " + ShellWords.quoted(dropIn));
     }
 
     /** Returns whether the existing unit can be kept by replacing ZooKeeper's script with Matriarch's. */
@@ -212,8 +280,13 @@ public final class MigrationSteps {
         return adoption.script() != null && adoption.around().scriptInUnit() != null;
     }
 
-    private static String restart(@Nullable String service) {
-        return "systemctl daemon-reload && systemctl start " + service;
+    private String systemctl(String verb) {
+        return "systemctl " + verb + " "
+                + ShellWords.quoted(String.valueOf(adoption.around().service()));
+    }
+
+    private String reloadAndStart() {
+        return "systemctl daemon-reload && " + systemctl("start");
     }
 
     private AdoptionStep startMatriarch() {
@@ -227,14 +300,7 @@ public final class MigrationSteps {
                                     : ". Add " + String.join(" ", options) + " to the variable JVMFLAGS."),
                     null);
         } else if (changesUnit()) {
-            return new AdoptionStep(
-                    "In " + adoption.around().unit() + ", replace "
-                            + adoption.around().scriptInUnit() + " with "
-                            + ShellWords.line(
-                                    Objects.requireNonNull(adoption.around().unitSettings())
-                                            .replacement(Objects.requireNonNull(script), zooCfg))
-                            + ". Then start the service.",
-                    restart(adoption.around().service()));
+            return new AdoptionStep("Start Matriarch on the same files.", reloadAndStart());
         }
         StartCommand start = adoption.plan().command();
         // Only zkServer.sh reads java.env.
@@ -258,15 +324,17 @@ public final class MigrationSteps {
         Path script = adoption.script();
         String command = null;
         if (adoption.installation().isContainer()) {
-            command = "docker stop CONTAINER";
+            command = "docker stop " + ShellVariable.NEW_CONTAINER.word();
         } else if (changesUnit()) {
-            command = "systemctl stop " + adoption.around().service();
+            command = systemctl("stop");
         } else if (script != null) {
             command = scriptCommand(script, "stop");
         }
+        // Each of these commands returns when the process has exited.
         return new AdoptionStep(
-                "Stop Matriarch" + (command == null ? " with SIGTERM" : "")
-                        + ", and wait until its process has exited.",
+                command == null
+                        ? "Stop Matriarch with SIGTERM. Its process must have exited before the next step."
+                        : "Stop Matriarch.",
                 command);
     }
 

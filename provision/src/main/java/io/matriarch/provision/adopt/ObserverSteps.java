@@ -1,5 +1,6 @@
 package io.matriarch.provision.adopt;
 
+import io.matriarch.provision.check.EnsembleCommandLines;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.text.ShellWords;
@@ -43,6 +44,7 @@ final class ObserverSteps {
         List<AdoptionStep> steps = new ArrayList<>();
         String endpoints = "the client port in " + zooCfg;
         String user = adoption.user().isEmpty() ? "" : ", as user " + adoption.user();
+        List<String> lines = TextFile.settings(zooCfg);
         if (!ObserverLayout.exists(config)) {
             ObserverLayout layout =
                     new ObserverLayout(config, adoption.check().config().lines());
@@ -50,11 +52,13 @@ final class ObserverSteps {
                     "Configure observer " + id + " on this host" + user + ". The ZooKeeper servers need no change.",
                     create(layout)));
             endpoints = layout.endpoints();
+            lines = layout.lines();
         }
         String start = start().shown();
         steps.add(new AdoptionStep(
                 "Start the observer" + user + (start.contains("=***") ? ", replacing *** with the real values." : "."),
                 start));
+        steps.add(awaitServing(lines));
         steps.add(new AdoptionStep("Point the chosen clients at " + endpoints + ".", null));
         String stop = stop();
         return new AdoptionStage(
@@ -64,6 +68,16 @@ final class ObserverSteps {
                         MOVE_BACK,
                         new AdoptionStep("Stop the observer" + (stop == null ? " with SIGTERM." : "."), stop),
                         new AdoptionStep("Delete its files.", "rm -r " + ShellWords.quoted(directory))));
+    }
+
+    /** {@code lines} are those of the observer's zoo.cfg. */
+    private AdoptionStep awaitServing(List<String> lines) {
+        EnsembleCommandLines commands = adoption.commands(config);
+        int port = lines.stream()
+                .filter(line -> line.matches(commands.portKey() + "\\s*=\\s*\\d{1,5}"))
+                .map(line -> Integer.valueOf(line.replaceAll("\\D", "")))
+                .reduce(0, (earlier, later) -> later);
+        return MigrationSteps.awaitServing("the observer", commands.awaitServing(port));
     }
 
     private AdoptionStage inContainer() {

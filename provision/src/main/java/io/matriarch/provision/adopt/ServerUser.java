@@ -71,12 +71,12 @@ record ServerUser(String name, int uid, int gid, String groups, boolean isCaller
                     groups.replace(' ', ','),
                     uid.equals(callerId()));
         } catch (NumberFormatException e) {
-            throw new TrialException(
+            throw TrialException.untried(
                     "The server's user '" + name + "' or its group is unknown. Run adopt while ZooKeeper is running.");
         }
         ScriptResult change = user.run("id -u");
         if (!change.output().strip().equals(uid)) {
-            throw new TrialException("Cannot try the start command as user " + name + ": "
+            throw TrialException.untried("Cannot try the start command as user " + name + ": "
                     + change.output().strip() + ". Run adopt as " + name + ", or as root with setpriv installed.");
         }
         return user;
@@ -144,13 +144,13 @@ record ServerUser(String name, int uid, int gid, String groups, boolean isCaller
                 }
             }
         } catch (TimeoutException e) {
-            throw new TrialException("The start script did not finish within " + TIMEOUT_SECONDS
+            throw TrialException.untried("The start script did not finish within " + TIMEOUT_SECONDS
                     + " s. Check the commands in zookeeper-env.sh and java.env.");
         } catch (IOException | ExecutionException e) {
-            throw new TrialException("Cannot run /bin/sh to try the start command: " + e.getMessage());
+            throw TrialException.untried("Cannot run /bin/sh to try the start command: " + e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new TrialException("The trial start was interrupted.");
+            throw TrialException.untried("The trial start was interrupted.");
         }
     }
 
@@ -159,7 +159,7 @@ record ServerUser(String name, int uid, int gid, String groups, boolean isCaller
         try {
             requireControlOf(file.toAbsolutePath(), file, 0);
         } catch (IOException e) {
-            throw new TrialException("Cannot find out who may change " + file + ": " + e);
+            throw TrialException.untried("Cannot find out who may change " + file + ": " + e);
         }
     }
 
@@ -177,7 +177,8 @@ record ServerUser(String name, int uid, int gid, String groups, boolean isCaller
             boolean isShared = (mode & OTHERS_WRITE) != 0 || ((mode & GROUP_WRITE) != 0 && group != 0 && group != gid);
             boolean isOpen = isShared && !isLink && !(hasEntry && (mode & STICKY) != 0);
             if ((owner != 0 && owner != uid) || isOpen || links > MAX_LINKS) {
-                throw new TrialException("The start command was not tried, because it uses " + file + " as user " + name
+                throw TrialException.untried("The start command was not tried, because it uses " + file + " as user "
+                        + name
                         + ", and another user can change " + at + ". Make " + name + " its owner and only writer"
                         + (uid == 0 ? "." : ", or run adopt while ZooKeeper is running."));
             }

@@ -26,8 +26,7 @@ final class StandsSetting {
     }
 
     List<AdoptionStep> add() {
-        String why =
-                ", so that this server does not stay the leader. Skip this if another server already runs Matriarch.";
+        String why = ", so that this server does not stay the leader.";
         if (isSet) {
             return List.of();
         }

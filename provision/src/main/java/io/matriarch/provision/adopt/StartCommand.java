@@ -24,6 +24,7 @@ record StartCommand(
         List<String> flags,
         List<String> words) {
     static final String JVMFLAGS = "JVMFLAGS";
+    static final String LOG_DIRECTORY = "ZOO_LOG_DIR";
 
     /** The variables of a running server that affect it without becoming JVM options. */
     private static final List<String> INHERITED =
@@ -38,15 +39,22 @@ record StartCommand(
             return new StartCommand(
                     null, variables, JVMFLAGS, List.of(), List.of("matriarch", "server", zooCfg.toString()));
         }
+        String logs = logDirectory(zooCfg, options);
+        if (logs != null) {
+            variables.put(LOG_DIRECTORY, logs);
+        }
+        return new StartCommand(null, variables, JVMFLAGS, List.of(), scriptWords(script, zooCfg, "start"));
+    }
+
+    /** Returns ZooKeeper's log directory; null if it is unknown. */
+    static @Nullable String logDirectory(Path zooCfg, JvmOptions options) {
         Path usual = zooCfg.resolveSibling("../logs");
         String logs = options.properties()
                 .getOrDefault("zookeeper.log.dir", Files.isDirectory(usual) ? usual.toString() : "");
-        if (!logs.isEmpty() && !logs.contains("$")) {
-            variables.put(
-                    "ZOO_LOG_DIR",
-                    logs.equals(".") ? logs : Path.of(logs).normalize().toString());
+        if (logs.isEmpty() || logs.contains("$")) {
+            return null;
         }
-        return new StartCommand(null, variables, JVMFLAGS, List.of(), scriptWords(script, zooCfg, "start"));
+        return logs.equals(".") ? logs : Path.of(logs).normalize().toString();
     }
 
     static List<String> scriptWords(Path script, Path zooCfg, String verb) {

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,7 @@ final class StartPlanner {
     private final @Nullable ServerHeap heap;
     private final JvmOptions before;
     private final ConfigCheck config;
+    private final Map<String, String> unitVariables = new TreeMap<>();
 
     /** {@code script} is Matriarch's zkServer.sh, and {@code heap} the value of --heap. */
     StartPlanner(
@@ -50,20 +52,53 @@ final class StartPlanner {
 
     /** Returns the plan. The command is tried if there is a {@code launcher}, which is Matriarch's bin/matriarch. */
     StartPlan plan(@Nullable Path launcher) {
-        StartCommand bare = unit != null && script != null
-                ? unit.command(script, zooCfg)
-                : StartCommand.of(zooCfg, script, running, before);
+        String logs = StartCommand.logDirectory(zooCfg, before);
+        if (unit != null && logs != null && !unit.sets(StartCommand.LOG_DIRECTORY)) {
+            // The default is inside each product's installation, so the log would move.
+            unitVariables.put(StartCommand.LOG_DIRECTORY, logs);
+        }
+        StartCommand bare = bareCommand();
         List<String> problems = new ArrayList<>();
+        String unchecked = null;
         boolean isElsewhere = installation.isContainer() || (running != null && running.isInContainer());
         if (launcher != null && !isElsewhere && (running == null || !running.isOurs())) {
             try {
                 return tried(bare, launcher);
             } catch (TrialException e) {
-                problems.add(String.valueOf(e.getMessage()));
+                if (e.isUntried) {
+                    unchecked = e.getMessage();
+                } else {
+                    problems.add(String.valueOf(e.getMessage()));
+                }
             }
         }
         List<String> flags = wanted(before);
-        return new StartPlan(bare.withFlags(StartCommand.JVMFLAGS, flags), before, null, problems);
+        return new StartPlan(
+                bare.withFlags(StartCommand.JVMFLAGS, flags), before, null, problems, unchecked, unitVariables);
+    }
+
+    private StartCommand bareCommand() {
+        return unit != null && script != null
+                ? unit.command(script, zooCfg, unitVariables)
+                : StartCommand.of(zooCfg, script, running, before);
+    }
+
+    /** ZooKeeper's service usually has an older Java. It then gets the Java of this process, as a start from a shell does. */
+    private TrialJvm resolveWithSuitableJava(StartCommand command, ServerUser user, Path launcher)
+            throws TrialException {
+        if (unit == null) {
+            return resolve(command, user, launcher);
+        }
+        try {
+            return resolve(command, user, launcher);
+        } catch (TrialException e) {
+            // The script fails if it finds no Java, or an old one. Any other failure recurs below.
+            if (e.isUntried) {
+                throw e;
+            }
+        }
+        unitVariables.put("JAVA_HOME", System.getProperty("java.home"));
+        return resolve(bareCommand(), user, launcher);
     }
 
     private StartPlan tried(StartCommand bare, Path launcher) throws TrialException {
@@ -73,7 +108,7 @@ final class StartPlanner {
             if (running == null
                     && unit == null
                     && user.run("test -r " + ShellWords.quoted(file)).exitCode() != 0) {
-                throw new TrialException("User " + user.name() + " may not read the JVM options in " + file
+                throw TrialException.untried("User " + user.name() + " may not read the JVM options in " + file
                         + ". Change its mode, or run adopt while ZooKeeper is running.");
             }
         }
@@ -89,7 +124,7 @@ final class StartPlanner {
                 requireSame(Path.of(command.words().get(i)), zooCfg.resolveSibling("."));
             }
         }
-        TrialJvm jvm = resolve(command, user, launcher);
+        TrialJvm jvm = resolveWithSuitableJava(command, user, launcher);
         requireSame(jvm.directory().resolve(jvm.zooCfg()), zooCfg);
         // Without a process, the scripts and systemd know best what their own files mean.
         List<String> wanted = wanted(
@@ -117,12 +152,18 @@ final class StartPlanner {
                         + zooCfg.resolveSibling("java.env") + ", or restart ZooKeeper without it first.");
             }
         }
-        return new StartPlan(command, JvmOptions.of(jvm.options()), jvm, problems);
+        return new StartPlan(
+                unit == null ? command : bareCommand(),
+                JvmOptions.of(jvm.options()),
+                jvm,
+                problems,
+                null,
+                unitVariables);
     }
 
     private void requireSame(Path used, Path inspected) throws TrialException {
         if (!TextFile.isSame(used, inspected)) {
-            throw new TrialException("The start command would use " + used + " instead of " + zooCfg
+            throw TrialException.failed("The start command would use " + used + " instead of " + zooCfg
                     + ". Run adopt on that path, or correct" + " it in the service, zookeeper-env.sh or java.env.");
         }
     }
@@ -151,7 +192,7 @@ final class StartPlanner {
             // Anybody can start a process that looks like the server. It must not receive the secrets in the service's
             // environment.
             if (unit != null && unitUser(unit).uid() != user.uid()) {
-                throw new TrialException(
+                throw TrialException.failed(
                         "Process " + running.pid() + " runs as user " + user.name() + ", but " + around.unit()
                                 + " names another user. Set User= in that file, or restart ZooKeeper through the service first.");
             }

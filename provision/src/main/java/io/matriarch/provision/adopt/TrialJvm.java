@@ -54,7 +54,7 @@ public record TrialJvm(
                     .lines()
                     .toList();
             String last = String.join(" ", lines.subList(Math.max(0, lines.size() - MAX_ERROR_LINES), lines.size()));
-            throw new TrialException(
+            throw TrialException.failed(
                     "The start command fails as user " + user.name() + ": " + OptionWords.shownOutput(last));
         }
         Path directory = Path.of(fields.get(0));
@@ -85,7 +85,7 @@ public record TrialJvm(
         guard.check(file);
         ServerUser.ScriptResult text = user.run("cat " + ShellWords.quoted(file));
         if (text.exitCode() != 0) {
-            throw new TrialException(
+            throw TrialException.failed(
                     "User " + user.name() + " cannot read the JVM options in " + file + ". Check its path and mode.");
         }
         return text.output();

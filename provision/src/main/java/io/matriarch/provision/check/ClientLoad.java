@@ -18,14 +18,19 @@ import org.jspecify.annotations.Nullable;
  * @param watches null if no server reported them
  * @param errors one line for each server that could not be queried
  * @param responses the responses of all servers to {@code srvr} and {@code mntr}
+ * @param isRequested whether the user has listed the servers, so that a check is incomplete without their responses
  */
 public record ClientLoad(
-        @Nullable Long connections, @Nullable Long watches, List<String> errors, String responses) {
+        @Nullable Long connections,
+        @Nullable Long watches,
+        List<String> errors,
+        String responses,
+        boolean isRequested) {
     /** No server was queried. */
     public static final ClientLoad UNKNOWN = new ClientLoad(null, null, List.of());
 
     public ClientLoad(@Nullable Long connections, @Nullable Long watches, List<String> errors) {
-        this(connections, watches, errors, "");
+        this(connections, watches, errors, "", false);
     }
 
     public static ClientLoad query(Network network, List<Address> servers) {
@@ -44,7 +49,22 @@ public record ClientLoad(
             }
         }
         return new ClientLoad(
-                sum(responses, "Connections:"), sum(responses, "zk_watch_count"), errors, responses.toString());
+                sum(responses, "Connections:"), sum(responses, "zk_watch_count"), errors, responses.toString(), false);
+    }
+
+    /** Returns a copy for servers that the user has listed. */
+    public ClientLoad requested() {
+        return new ClientLoad(connections, watches, errors, responses, true);
+    }
+
+    /** Returns the errors that leave a check incomplete. */
+    List<String> unchecked() {
+        return isRequested ? errors : List.of();
+    }
+
+    /** Returns the other errors. A context also names servers that are stopped, such as the one that is being checked. */
+    public List<String> warnings() {
+        return isRequested ? List.of() : errors;
     }
 
     /** Returns the highest value that any server reported for any of these metrics; null if none did. */

@@ -18,9 +18,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the {@code matriarch ensemble} commands that {@code adopt} and {@code server --check} print, with the options to run them. */
+/** Builds the {@code matriarch} commands that {@code adopt} and {@code server --check} print, with the options to run them. */
 public final class EnsembleCommandLines {
-    private static final String PLACEHOLDER = "HOST:PORT,...";
+    /** The bound of a wait for a server, which may have to load its database and receive a snapshot. */
+    public static final int WAIT_MINUTES = 10;
 
     private final ServerConfig config;
     private final Path zooCfg;
@@ -29,14 +30,21 @@ public final class EnsembleCommandLines {
     private final @Nullable String servers;
     private final @Nullable Context context;
     private final boolean usesTls;
+    private final boolean lacksAccess;
 
     /**
      * Uses the options of the running command. If it has no client options, it uses the context next to {@code zooCfg}.
      *
      * @param isFileUsable false if {@code zooCfg} and its addresses exist only in a container
+     * @param needsCredentials whether an anonymous client cannot read all data
      * @throws IllegalArgumentException if an option is invalid
      */
-    public EnsembleCommandLines(ServerConfig config, Path zooCfg, boolean isFileUsable, ConnectionSettings connection) {
+    public EnsembleCommandLines(
+            ServerConfig config,
+            Path zooCfg,
+            boolean isFileUsable,
+            boolean needsCredentials,
+            ConnectionSettings connection) {
         this.config = config;
         this.zooCfg = zooCfg;
         this.isFileUsable = isFileUsable;
@@ -48,6 +56,7 @@ public final class EnsembleCommandLines {
         if (local != null) {
             clientOptions.addAll(List.of("--context", local.file().toString()));
         }
+        this.lacksAccess = clientOptions.isEmpty() && (usesTls || needsCredentials);
     }
 
     private static @Nullable Context localContext(Path zooCfg) {
@@ -69,15 +78,55 @@ public final class EnsembleCommandLines {
         }
     }
 
-    /** Returns whether the server accepts only TLS clients, and the commands have no settings for that. */
-    public boolean lacksTlsSettings() {
-        return usesTls && clientOptions.isEmpty();
+    /** Returns the command line for a subcommand of {@code ensemble} that uses only client ports. */
+    public String of(String subcommand) {
+        boolean isListed = !contextNamesServers() && !fileNamesServers();
+        return line(subcommand, isListed, !isListed && !contextNamesServers());
     }
 
-    /** Returns the command line for a subcommand that uses only client ports. */
-    public String of(String subcommand) {
-        String listed = contextNamesServers() || fileNamesServers() ? null : listedServers();
-        return line(subcommand, listed, listed == null && !contextNamesServers());
+    /** Returns the key in zoo.cfg of the client port that the commands use. */
+    public String portKey() {
+        return secureAddress().isPresent() ? "secureClientPort" : "clientPort";
+    }
+
+    /** Returns a command that waits until this server serves clients, and fails after {@link #WAIT_MINUTES}. */
+    public String awaitServing() {
+        return awaitServing(ownAddress().map(HostPort::port).orElse(0));
+    }
+
+    /**
+     * Like {@link #awaitServing()}, for the server on this host that has {@code port}. A server grants a session only after it has
+     * synchronized with the leader, and sync needs no permission. {@code status} would also fail for an unrelated warning.
+     */
+    public String awaitServing(int port) {
+        String host = ownHost();
+        String address = host == null || port == 0 ? null : new HostPort(host, port).toString();
+        return new SuggestedCommands(address, clientOptions, null).line(List.of("shell"))
+                + (address == null ? " --servers " + ShellVariable.SELF.word() : "")
+                + access() + " --wait " + WAIT_MINUTES + "m sync /";
+    }
+
+    /** Returns the name by which a client on this host reaches this server, and no other; null if it is unknown. */
+    private @Nullable String ownHost() {
+        HostPort own = ownAddress().orElse(null);
+        if (own == null || !isFileUsable) {
+            return null;
+        } else if (!own.isWildcard()) {
+            return own.host();
+        } else if (!usesTls) {
+            return "localhost";
+        }
+        // A server's certificate rarely names localhost.
+        return config.isStandalone()
+                ? HostnameForecast.clientHost(config).orElse(null)
+                : config.ownEntry()
+                        .map(MemberConfig::host)
+                        .filter(host -> !new HostPort(host, own.port()).isWildcard())
+                        .orElse(null);
+    }
+
+    private String access() {
+        return lacksAccess ? " --context " + ShellVariable.CONTEXT.word() : "";
     }
 
     /** Returns whether {@link #verify} takes the TLS or SASL settings for the quorum port from the server's files. */
@@ -95,7 +144,7 @@ public final class EnsembleCommandLines {
         String subcommand = "verify " + options;
         // With --config, the addresses in the file replace those of the context.
         return verifiesAsServer()
-                ? line(subcommand, fileNamesServers() && !contextNamesServers() ? null : listedServers(), true)
+                ? line(subcommand, !fileNamesServers() || contextNamesServers(), true)
                 : of(subcommand);
     }
 
@@ -107,9 +156,12 @@ public final class EnsembleCommandLines {
         }
     }
 
-    private String line(String subcommand, @Nullable String listed, boolean hasConfig) {
+    private String line(String subcommand, boolean isListed, boolean hasConfig) {
+        String listed = isListed ? listedServers() : null;
         return new SuggestedCommands(listed, clientOptions, hasConfig ? zooCfg : null)
-                .line(List.of(("ensemble " + subcommand).split(" ", -1)));
+                        .line(List.of(("ensemble " + subcommand).split(" ", -1)))
+                + (isListed && listed == null ? " --servers " + ShellVariable.SERVERS.word() : "")
+                + access();
     }
 
     private boolean contextNamesServers() {
@@ -120,31 +172,31 @@ public final class EnsembleCommandLines {
         return !config.isStandalone() && isFileUsable && namesAllClientPorts();
     }
 
-    private String listedServers() {
+    /** Returns null if an address is unknown. */
+    private @Nullable String listedServers() {
         if (servers != null) {
             return servers;
         } else if (context != null && contextNamesServers()) {
             return context.addresses().stream().map(Address::toString).collect(Collectors.joining(","));
         }
         HostPort own = ownAddress().orElse(null);
-        if (own == null || (!config.isStandalone() && !isFileUsable)) {
-            return PLACEHOLDER;
-        } else if (!config.isStandalone()) {
-            return config.members().stream()
-                    .map(member -> addressOf(member, own))
-                    .collect(Collectors.joining(","));
+        if (own == null || !isFileUsable) {
+            return null;
+        } else if (config.isStandalone()) {
+            String host = ownHost();
+            return host == null ? null : new HostPort(host, own.port()).toString();
         }
-        // A server's certificate rarely names localhost.
-        String anyHost = usesTls ? HostnameForecast.clientHost(config).orElse("HOST") : "localhost";
-        return new HostPort(own.host().equals("0.0.0.0") ? anyHost : own.host(), own.port()).toString();
-    }
-
-    /** Several servers share a host, so a port that a server line omits is known only to that server. */
-    private String addressOf(MemberConfig member, HostPort own) {
-        HostPort listed = secureAddress().isPresent() ? config.securePartOf(member.sid()) : member.client();
-        HostPort client = member.sid().equals(config.self()) ? own : listed;
-        String address = new HostPort(member.host(), client == null ? 0 : client.port()).toString();
-        return address.replaceFirst(":0$", ":PORT" + member.sid());
+        List<String> addresses = new ArrayList<>();
+        for (MemberConfig member : config.members()) {
+            HostPort listed = secureAddress().isPresent() ? config.securePartOf(member.sid()) : member.client();
+            HostPort client = member.sid().equals(config.self()) ? own : listed;
+            if (client == null || client.port() == 0) {
+                // Several servers share a host, so a port that a server line omits is known only to that server.
+                return null;
+            }
+            addresses.add(new HostPort(member.host(), client.port()).toString());
+        }
+        return String.join(",", addresses);
     }
 
     private Optional<HostPort> secureAddress() {

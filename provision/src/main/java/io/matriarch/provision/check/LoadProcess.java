@@ -41,7 +41,7 @@ public final class LoadProcess {
     /** The exit code of -XX:+ExitOnOutOfMemoryError. */
     private static final int EXIT_OUT_OF_MEMORY = 3;
 
-    /** The exit code of a server that runs out of memory. */
+    /** The exit code after SIGKILL, and of a server that runs out of memory. */
     private static final int EXIT_KILLED = 137;
 
     private final PrintStream out =
@@ -66,10 +66,10 @@ public final class LoadProcess {
                 process.destroyForcibly();
             }
         } catch (IOException | JacksonException e) {
-            return notLoaded(jvm, e + ".");
+            return TrialLoad.unknown("The process that loads the database gave no result: " + e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return notLoaded(jvm, "interrupted.");
+            return TrialLoad.unknown("Loading the database was interrupted.");
         }
     }
 
@@ -132,6 +132,11 @@ public final class LoadProcess {
             }
         }
         int exitCode = process.waitFor();
+        if (exitCode == EXIT_KILLED) {
+            return TrialLoad.unknown(
+                    "The process that loads the database was killed. Check the free memory, or run this"
+                            + " command on a copy of the files on another machine.");
+        }
         return exitCode == EXIT_OUT_OF_MEMORY
                 ? TrialLoad.failed(
                         Restriction.HEAP_SIZE,
@@ -141,8 +146,11 @@ public final class LoadProcess {
                 : notLoaded(jvm, String.join(" ", last) + " (exit code " + exitCode + ").");
     }
 
+    /** Only the failure of the server's own JVM shows that the server would not start. */
     private static TrialLoad notLoaded(ServerJvm jvm, String output) {
-        return TrialLoad.failed(null, jvm.failure(output), StopReason.EXIT_UNEXPECTED);
+        return jvm instanceof SizedJvm
+                ? TrialLoad.unknown(jvm.failure(output))
+                : TrialLoad.failed(null, jvm.failure(output), StopReason.EXIT_UNEXPECTED);
     }
 
     private static ServerConfig requestedConfig() throws IOException {

@@ -1,5 +1,6 @@
 package io.matriarch.provision.check;
 
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.admin.report.Progress;
 import io.matriarch.provision.check.LimitResult.Status;
 import io.matriarch.server.DryStart;
@@ -36,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * @param heap the heap from which the limits were computed
  * @param load the load of the running servers
  * @param limits the result for every restriction, in the order of their declaration
- * @param dataWarnings the findings in the stored data that belong to no restriction
+ * @param data the findings of the trial load that belong to no restriction
  */
 public record ServerCheck(
         ConfigCheck config,
@@ -44,7 +45,7 @@ public record ServerCheck(
         ServerHeap heap,
         ClientLoad load,
         Map<Restriction, LimitResult> limits,
-        List<String> dataWarnings) {
+        DataFindings data) {
     /** A database of this size loads too fast for a progress display. */
     private static final int QUIET_RECORDS = 10_000;
 
@@ -54,6 +55,14 @@ public record ServerCheck(
      * @param purpose what the port is used for
      */
     public record Port(String address, String purpose) {}
+
+    /**
+     * The findings of the trial load that belong to no restriction.
+     * @param unchecked why the database could not be loaded; null if the load has a result
+     * @param hasUnreadableZnodes whether an ACL hides a znode from anonymous clients
+     */
+    public record DataFindings(
+            List<String> warnings, @Nullable String unchecked, boolean hasUnreadableZnodes) {}
 
     /** Checks {@code zooCfg} with the system properties and environment of this process. */
     public static ServerCheck of(Path zooCfg) {
@@ -73,7 +82,12 @@ public record ServerCheck(
         ServerConfig config = read.config().orElse(null);
         if (config == null) {
             return new ServerCheck(
-                    read, null, heap, load, testAll(each -> LimitChecks.testInvalid(refusals, each)), List.of());
+                    read,
+                    null,
+                    heap,
+                    load,
+                    testAll(each -> LimitChecks.testInvalid(refusals, each)),
+                    new DataFindings(List.of(), null, false));
         }
         LongConsumer loaded =
                 records -> progress.show(() -> "Loading the database: " + records + " znodes and transactions");
@@ -88,7 +102,14 @@ public record ServerCheck(
         LimitChecks checks = new LimitChecks(config, trial, heap, load, HostnameForecast.of(config));
         TreeFacts tree = trial.tree();
         return new ServerCheck(
-                read, trial.start(), heap, load, testAll(checks::test), tree == null ? List.of() : tree.aclWarnings());
+                read,
+                trial.start(),
+                heap,
+                load,
+                testAll(checks::test),
+                tree == null
+                        ? new DataFindings(List.of(), trial.unchecked(), false)
+                        : new DataFindings(tree.aclWarnings(), null, tree.hasUnreadableZnodes()));
     }
 
     private static Map<Restriction, LimitResult> testAll(Function<Restriction, LimitResult> test) {
@@ -113,16 +134,29 @@ public record ServerCheck(
                 heap,
                 load,
                 testAll(each -> each == restriction ? result : Objects.requireNonNull(limits.get(each))),
-                dataWarnings);
+                data);
     }
 
     /** Returns a copy whose advice has a complete command. See {@link EnsembleCommandLines} for the parameters. */
     public ServerCheck withCommands(Path zooCfg, boolean isFileUsable, ConnectionSettings connection) {
         return config.config()
                 .filter(valid -> !valid.isStandalone())
-                .map(valid -> new EnsembleCommandLines(valid, zooCfg, isFileUsable, connection))
+                .map(valid -> new EnsembleCommandLines(valid, zooCfg, isFileUsable, needsCredentials(), connection))
                 .map(commands -> with(Restriction.DIFFERENT_DATA, LimitResult.unknown("run " + commands.verify())))
                 .orElse(this);
+    }
+
+    /** Returns whether an anonymous client could not connect, or could not read all znodes. */
+    public boolean needsCredentials() {
+        return isEnabled("sessionRequireClientSASLAuth")
+                || isEnabled("enforce.auth.enabled")
+                || (data.hasUnreadableZnodes() && !isEnabled("skipACL"));
+    }
+
+    private boolean isEnabled(String key) {
+        return settings(Effect.USED).stream()
+                .anyMatch(line ->
+                        line.key().endsWith(key) && String.valueOf(line.value()).matches("(?i)true|yes"));
     }
 
     /** Returns a copy that includes the refusal of zkServer.sh, if any, to start in this environment. */
@@ -140,7 +174,7 @@ public record ServerCheck(
                 config.warnings(),
                 config.config(),
                 StopReason.EXIT_INVALID);
-        return new ServerCheck(refused, start, heap, load, limits, dataWarnings);
+        return new ServerCheck(refused, start, heap, load, limits, data);
     }
 
     /** Returns the details of the results with this status, each followed by the ID of its restriction. */
@@ -172,12 +206,31 @@ public record ServerCheck(
         return findings(Status.EXCEEDED, Restriction.CERTIFICATE_HOST::equals);
     }
 
-    /** Returns the exit code of the check: that of a failed startup, or 0 if the server would start and no certificate is rejected. */
-    public int exitCode() {
-        return startExitCode() == 0 && !rejectedCertificates().isEmpty() ? StopReason.EXIT_INVALID : startExitCode();
+    /** Returns the checks that could not be made, each with its reason. Limits that depend on future clients are not among them. */
+    public List<String> unchecked() {
+        return Stream.of(
+                        Stream.ofNullable(data.unchecked()).toList(),
+                        findings(Status.UNKNOWN, Restriction.VOLUME::equals),
+                        load.unchecked())
+                .flatMap(List::stream)
+                .toList();
     }
 
-    /** Returns the exit code with which startup would fail, or 0 if it would succeed. */
+    /** Returns done if the server would start and no certificate is rejected. */
+    public Outcome outcome() {
+        return Outcome.of(startExitCode() == 0 && rejectedCertificates().isEmpty())
+                .andCheck(unchecked().isEmpty() ? Outcome.DONE : Outcome.UNKNOWN);
+    }
+
+    /** Returns the exit code of the outcome, except that a failed check has the code with which the server would exit. */
+    public int exitCode() {
+        if (outcome() != Outcome.NOT_DONE) {
+            return outcome().exitCode();
+        }
+        return startExitCode() == 0 ? StopReason.EXIT_INVALID : startExitCode();
+    }
+
+    /** Returns the exit code with which startup would fail, or 0 if no failure was found. */
     public int startExitCode() {
         int exitCode = start == null || config.exitCode() != 0 ? config.exitCode() : start.exitCode();
         return exitCode == 0 && !startErrors().isEmpty() ? StopReason.EXIT_STORAGE : exitCode;
@@ -197,8 +250,8 @@ public record ServerCheck(
         return Stream.of(
                         findings(Status.EXCEEDED, restriction -> restriction != Restriction.CERTIFICATE_HOST),
                         findings(Status.WARNING),
-                        dataWarnings,
-                        load.errors(),
+                        data.warnings(),
+                        load.warnings(),
                         config.warnings())
                 .flatMap(List::stream)
                 .toList();

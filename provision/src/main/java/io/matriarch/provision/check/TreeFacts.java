@@ -8,6 +8,7 @@ import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.metrics.SequenceMonitor;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.JuteWriter;
+import io.matriarch.wire.Permission;
 import io.matriarch.wire.text.Hex;
 import java.util.Iterator;
 import java.util.List;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param listing the request that has the largest response
  * @param meanPathLength the average length of a path, in characters
+ * @param hasUnreadableZnodes whether an ACL hides a znode from anonymous clients
  * @param adminDenial why the admin port would deny commands to an anonymous caller, or null
  */
 record TreeFacts(
@@ -29,6 +31,7 @@ record TreeFacts(
         int meanPathLength,
         List<String> sequenceWarnings,
         List<String> aclWarnings,
+        boolean hasUnreadableZnodes,
         @Nullable String adminDenial) {
     static TreeFacts of(ServerConfig config, DataTree tree) {
         Znode root = Objects.requireNonNull(tree.find("/"));
@@ -37,9 +40,11 @@ record TreeFacts(
         long pathLengths = listingBytes;
         long emptyIds = hasEmptyId(root) ? 1 : 0;
         Znode example = root;
+        boolean hasUnreadableZnodes = !isWorldReadable(root);
         try (TreeView view = tree.view()) {
             for (Iterator<Znode> nodes = view.below(root, true); nodes.hasNext(); ) {
                 Znode node = nodes.next();
+                hasUnreadableZnodes = hasUnreadableZnodes || !isWorldReadable(node);
                 if (hasEmptyId(node) && emptyIds++ == 0) {
                     example = node;
                 }
@@ -71,7 +76,17 @@ record TreeFacts(
                 (int) (pathLengths / tree.nodeCount()),
                 SequenceMonitor.warningsFor(tree),
                 emptyIds == 0 ? List.of() : List.of(emptyIdWarning(emptyIds, example)),
+                hasUnreadableZnodes,
                 AdminPort.whyRestricted(config, tree));
+    }
+
+    private static boolean isWorldReadable(Znode node) {
+        for (Acl entry : node.acl()) {
+            if ("world".equals(entry.id().scheme()) && (entry.perms() & Permission.READ) != 0) {
+                return true;
+            }
+        }
+        return node.acl().isEmpty();
     }
 
     private static boolean hasEmptyId(Znode node) {

@@ -22,11 +22,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param cause the restriction that prevents startup; null if there is none or it is unknown
  * @param tree null if the database was not loaded
+ * @param unchecked why the load has no result; null if it has one
  */
 public record TrialLoad(
         DryStart start,
         @Nullable Restriction cause,
-        @Nullable TreeFacts tree) {
+        @Nullable TreeFacts tree,
+        @Nullable String unchecked) {
     private static final long MAX_IN_PROCESS_BYTES = 16L << 20;
     private static final int MAX_ATTEMPTS = 3;
 
@@ -58,16 +60,20 @@ public record TrialLoad(
             DryStart start = DryStart.of(config, loader);
             if (start.refusal() == null) {
                 return new TrialLoad(
-                        start, null, TreeFacts.of(config, loader.recovered().tree()));
+                        start, null, TreeFacts.of(config, loader.recovered().tree()), null);
             }
             if (attempt == MAX_ATTEMPTS || before.equals(filesOf(config))) {
-                return new TrialLoad(start, causeOf(start, config), null);
+                return new TrialLoad(start, causeOf(start, config), null, null);
             }
         }
     }
 
     static TrialLoad failed(@Nullable Restriction cause, String reason, int exitCode) {
-        return new TrialLoad(new DryStart(reason, exitCode, List.of(), null), cause, null);
+        return new TrialLoad(new DryStart(reason, exitCode, List.of(), null), cause, null, null);
+    }
+
+    static TrialLoad unknown(String reason) {
+        return new TrialLoad(new DryStart(null, 0, List.of(), null), null, null, reason);
     }
 
     /** Whether the server has any transaction. Without one, it may still receive a tree of any size. */

@@ -27,9 +27,10 @@ public final class VolumeCheck {
             warnings.addAll(probe.warnings());
             isProbed &= probe.isProbed();
         }
-        return isProbed || !warnings.isEmpty()
+        return isProbed
                 ? LimitResult.ifAny(Status.WARNING, warnings)
-                : LimitResult.unknown("not tested, because this user cannot write to the data directories");
+                : LimitResult.unknown(
+                        "not tested, because this user cannot write to the data directories; run this as the server's user");
     }
 
     /** Restores the directory's modification time, unless a running server has also changed the directory. */

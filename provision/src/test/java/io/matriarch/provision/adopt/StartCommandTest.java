@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,10 +28,32 @@ class StartCommandTest {
                 "Environment=\nEnvironment=\"JVMFLAGS=-Da -Db\" CONF=/overridden PATH=/bin");
 
         assertThat(new ServiceUnit(root, unit)
-                        .command(Path.of("/m/zkServer.sh"), Path.of("/conf/zoo.cfg"))
+                        .command(Path.of("/m/zkServer.sh"), Path.of("/conf/zoo.cfg"), Map.of())
                         .line())
                 .isEqualTo(
                         "cd / && CONF=/conf JVMFLAGS='-Da -Db' PATH=/bin /m/zkServer.sh --config /conf start-foreground");
+    }
+
+    @Test
+    void dropIn_replacesTheScriptInEachCommand(@TempDir Path root) throws IOException {
+        Path unit = Files.writeString(root.resolve("zk.service"), """
+                ExecStartPre=/bin/true
+                ExecStart=/bin/sh -c '${ZK}/bin/zkServer.sh start'
+                ExecStop=-/zk/bin/zkServer.sh --config /conf stop
+                """);
+
+        assertThat(new ServiceUnit(root, unit)
+                        .dropInLines(
+                                Path.of("/m/zkServer.sh"),
+                                Path.of("/conf/zoo.cfg"),
+                                Map.of("ZOO_LOG_DIR", "/a \"5%\"")))
+                .containsExactly(
+                        "[Service]",
+                        "Environment=\"ZOO_LOG_DIR=/a \\\"5%%\\\"\"",
+                        "ExecStart=",
+                        "ExecStart=/bin/sh -c '/m/zkServer.sh --config /conf start'",
+                        "ExecStop=",
+                        "ExecStop=-/m/zkServer.sh --config /conf stop");
     }
 
     @Test

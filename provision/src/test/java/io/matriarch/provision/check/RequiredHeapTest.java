@@ -13,7 +13,7 @@ class RequiredHeapTest {
     @ParameterizedTest
     @CsvSource({"60000000, 10", "3000000000, 10", "1000, 100000"})
     void heap_isTheOneThatTheLimitChecksRecommend(long treeBytes, int sessions, @TempDir Path data) {
-        TreeFacts tree = new TreeFacts(treeBytes, sessions, "", 0, 10, List.of(), List.of(), null);
+        TreeFacts tree = new TreeFacts(treeBytes, sessions, "", 0, 10, List.of(), List.of(), false, null);
         MemoryChecks checks = new MemoryChecks(
                 ServerConfig.builder().dataDir(data).build(),
                 new ServerHeap(64 << 20, "the test"),

@@ -65,7 +65,9 @@ public final class Adoption implements AutoCloseable {
         Matcher printed = Pattern.compile("clients at ([\\d.]+):(\\d+)").matcher(steps.toString());
         assertThat(printed.find()).as("an address in %s", steps).isTrue();
         InetSocketAddress address = new InetSocketAddress(printed.group(1), Integer.parseInt(printed.group(2)));
-        await("the observer, see " + observerLog()).atMost(BOUND).until(() -> hasMode(address, "observer"));
+        assertThat(hasMode(address, "observer"))
+                .as("the observer, see %s", observerLog())
+                .isTrue();
         return address;
     }
 
@@ -189,16 +191,19 @@ public final class Adoption implements AutoCloseable {
             if (command.contains(START)) {
                 ProcessCommand start = shell(command.replace(START, "exec " + START));
                 matriarch.put(log, start.appendOutputTo(log).start());
-                awaitServing();
             } else if (command.isEmpty() && what.startsWith("Stop")) {
                 matriarch.remove(log).terminate().awaitExit(BOUND);
             } else if (command.isEmpty() && what.startsWith("Start ZooKeeper")) {
                 server.startAs(Flavor.APACHE);
-                awaitServing();
-            } else if (!command.isEmpty() && !what.startsWith("After the last server")) {
+            } else if (!command.isEmpty()) {
                 shell(command).run(BOUND).checked();
                 if (command.startsWith("kill ")) {
                     server.awaitOwnEnd(BOUND);
+                } else if (what.startsWith("Wait until the server")) {
+                    assertThat(hasMode(server.clientAddress(), ""))
+                            .as("serving after: %s", command)
+                            .isTrue();
+                    awaitServing();
                 }
             }
         }
