@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,6 +37,23 @@ class GuideMatrix {
             }
             ready() { until grep -Eqs 'serves clients|leads epoch' ../server$1.log; do sleep 0.1; done; }
             serve 1; serve 2; ready 1; ready 2; serve 3; ready 3""";
+
+    /** The hosts are those of a local ensemble from init, which has neither ssh nor systemd. The other functions cause disasters. */
+    private static final String HOSTS = """
+            ssh() {
+                local host=$PWD/ensemble/local/$1
+                shift
+                case $* in
+                    'sudo systemctl '*) ZOO_LOG_DIR=$host/logs "$host/matriarch/bin/zkServer.sh" --config "$host/conf" "$3" ;;
+                    'sudo -u matriarch matriarch '*) shift 4; MATRIARCH_CONTEXT=none matriarch "${@/#$CFG/$host/conf/zoo.cfg}" ;;
+                    *) return 127 ;;
+                esac
+            }
+            lose_disk() { for lost; do ssh $lost sudo systemctl stop matriarch && rm -r ensemble/local/$lost || return; done; }
+            damage_log() {
+                matriarch shell --servers $1:2281 create /marker MARKER && matriarch shell --servers $1:2281 set /marker later &&
+                    ssh $1 sudo systemctl stop matriarch && LC_ALL=C sed -i s/MARKER/BROKEN/ ensemble/local/$1/data/version-2/log.*
+            }""";
 
     @TempDir
     private static Path unpacked;
@@ -80,7 +98,8 @@ class GuideMatrix {
                 .start();
         try (shell) {
             SoftAssertions softly = new SoftAssertions();
-            String fixture = "ip link set lo up" + (page.fixture().equals("ensemble") ? "\n" + ENSEMBLE : "");
+            String fixture = "ip link set lo up\n"
+                    + Map.of("ensemble", ENSEMBLE, "hosts", HOSTS).getOrDefault(page.fixture(), "");
             run(shell, new GuidePage.Step(fixture, 0, List.of()), softly);
             for (GuidePage.Step step : page.steps()) {
                 run(shell, step, softly);

@@ -13,11 +13,11 @@ import org.jspecify.annotations.Nullable;
 enum Runbook {
     DELETED_SUBTREE("Deleted subtree"),
     LOST_QUORUM("Lost quorum"),
-    ALL_DISKS_LOST("All disks lost"),
     LOST_DISK("Lost disk"),
     DAMAGED_FILE("Damaged file"),
     FULL_DISK("Full disk"),
     FULL_HEAP("Full heap"),
+    ALL_DISKS_LOST("All disks lost"),
     GROWING("standalone.md", "Growing to three servers"),
     SHRINKING("standalone.md", "Shrinking to one server");
 
