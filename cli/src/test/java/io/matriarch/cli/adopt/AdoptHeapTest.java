@@ -58,7 +58,7 @@ class AdoptHeapTest {
 
     @Test
     void container_hasTheHeapOfItsEnvironment() throws IOException {
-        Files.createDirectories(root.resolve("zk/datalog"));
+        Files.createDirectories(root.resolve("log"));
         Path file = Files.writeString(
                 root.resolve("zk.env"),
                 "ZOO_DATA_DIR=%s/data\nZOO_DATA_LOG_DIR=%s/log\nJVMFLAGS=-Xmx96m".formatted(root, root));
