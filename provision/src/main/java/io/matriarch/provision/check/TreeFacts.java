@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param listing the request that has the largest response
  * @param meanPathLength the average length of a path, in characters
- * @param hasUnreadableZnodes whether an ACL hides a znode from anonymous clients
+ * @param hasUnreadableZnodes whether an ACL hides data or a password digest from anonymous clients
  * @param adminDenial why the admin port would deny commands to an anonymous caller, or null
  */
 record TreeFacts(
@@ -80,13 +80,15 @@ record TreeFacts(
                 AdminPort.whyRestricted(config, tree));
     }
 
+    /** A client without the permission ADMIN gets the ACL with its password digests masked. */
     private static boolean isWorldReadable(Znode node) {
+        int perms = node.acl().isEmpty() ? Permission.ALL : 0;
+        boolean hasDigest = false;
         for (Acl entry : node.acl()) {
-            if ("world".equals(entry.id().scheme()) && (entry.perms() & Permission.READ) != 0) {
-                return true;
-            }
+            perms |= "world".equals(entry.id().scheme()) ? entry.perms() : 0;
+            hasDigest |= "digest".equals(entry.id().scheme());
         }
-        return node.acl().isEmpty();
+        return (perms & Permission.READ) != 0 && (!hasDigest || (perms & Permission.ADMIN) != 0);
     }
 
     private static boolean hasEmptyId(Znode node) {
