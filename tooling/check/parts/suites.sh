@@ -234,8 +234,8 @@ overload_pass() {
     grep -q '^[0-9]* seeds; highest latency' "$work/$1.txt"
 }
 
-# parity SEED COUNT [OPTION...]: the tarball against ZooKeeper.
-parity() {
+# Builds the fault generator, and unpacks the tarball into $work/matriarch.
+fault_generator() {
     need_namespaces
     need_tun
     need gcc ss=iproute2 nsenter=util-linux
@@ -243,8 +243,19 @@ parity() {
     build tooling/compat,dist
     mkdir "$work/matriarch"
     tar -xzf dist/target/matriarch-*.tar.gz -C "$work/matriarch" --strip-components 1
+}
+
+# parity SEED COUNT [OPTION...]: the tarball against ZooKeeper.
+parity() {
+    fault_generator
     conclusive tooling/compat/src/trial/parity.sh run --matriarch "$work/matriarch/bin/matriarch" --dir "$CHECK_OUTPUT/parity" \
         --seeds "$1+$2" --shrink-minutes 8 "${@:3}"
+}
+
+# verdicts OPTION...: the tarball's reporting commands against the facts.
+verdicts() {
+    fault_generator
+    conclusive tooling/compat/src/trial/verdicts.sh --matriarch "$work/matriarch/bin/matriarch" --dir "$CHECK_OUTPUT/verdicts" "$@"
 }
 
 # --- tools and packages ----------------------------------------------------------------------------------------------------
