@@ -50,6 +50,11 @@ public abstract class ClientServiceMetrics {
         return watches.count();
     }
 
+    /** Returns the number of paths that one connection watches, in constant time. */
+    public int watchedPaths(LinkId link) {
+        return watches.watchedPaths(link);
+    }
+
     /** Samples the watched paths of one connection, and returns their number. See {@link WatchTable#sample}. */
     public int sampleWatches(LinkId link, int offset, int stride, Consumer<String> action) {
         return watches.sample(link, offset, stride, action);

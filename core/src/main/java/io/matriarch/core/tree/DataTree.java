@@ -232,6 +232,16 @@ public final class DataTree {
         return ephemerals.count();
     }
 
+    /** The number of a session's ephemeral znodes. Takes constant time. */
+    public int ephemeralCount(long sessionId) {
+        return ephemerals.count(sessionId);
+    }
+
+    /** The largest number of ephemeral znodes that one session owns. Visits the owners, not their znodes. */
+    public int maxEphemeralCount() {
+        return ephemerals.maxCount();
+    }
+
     /** Returns the number of TTL znodes that transactions have created since this tree was loaded. */
     public long ttlNodesCreated() {
         return ttlNodesCreated;

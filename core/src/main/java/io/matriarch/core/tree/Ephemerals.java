@@ -16,6 +16,28 @@ final class Ephemerals {
         return count;
     }
 
+    /** Returns the number of the session's ephemeral znodes. */
+    int count(long sessionId) {
+        Object known = bySession.get(sessionId);
+        return known == null ? 0 : sizeOf(known);
+    }
+
+    /** Returns the largest number of znodes that one session owns. */
+    int maxCount() {
+        if (count == bySession.size()) {
+            return Math.min(count, 1);
+        }
+        int max = 0;
+        for (Object owned : bySession.values()) {
+            max = Math.max(max, sizeOf(owned));
+        }
+        return max;
+    }
+
+    private static int sizeOf(Object owned) {
+        return owned instanceof Several several ? several.set.nodes().size() : 1;
+    }
+
     void add(Znode node) {
         Object known = bySession.get(node.owner());
         if (known == null) {

@@ -325,6 +325,12 @@ public final class WatchTable implements TreeListener {
         return watcher.watches.size();
     }
 
+    /** Returns the number of paths that one connection watches, as {@link #sample} does. Takes constant time. */
+    public int watchedPaths(LinkId link) {
+        Watcher watcher = watchers.get(link);
+        return watcher == null ? 0 : watcher.watches.size();
+    }
+
     /** The numbers of data and existence watches, of their connections and of their paths. The last lags until removals are done. */
     public record Totals(int watches, int links, int paths) {}
 

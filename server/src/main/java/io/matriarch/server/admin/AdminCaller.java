@@ -251,6 +251,11 @@ final class AdminCaller {
         return isIsolated() || visibleNames(tree).ofClients() ? null : whyNotAdmitted();
     }
 
+    /** Whether the caller may learn the identities of other clients, which the client port never reveals. */
+    boolean maySeeIdentities(DataTree tree) {
+        return isIsolated() ? role().mayMonitor() : isExempt(tree);
+    }
+
     /** Returns why the isolation policy does not let the caller administer the server, or null if it does. */
     @Nullable
     String whyNotAdminister() {
@@ -366,6 +371,19 @@ final class AdminCaller {
         boolean isOpen = !checksAcls() || tree.aclRestrictions().limitedCount() <= reserved;
         Predicate<List<Acl>> permits = acl -> has(Permission.ALL, acl) || (reserved > 0 && acl.equals(Acl.READ));
         return whyNotAll(tree, isOpen, permits, "ACLs restrict changing some znodes");
+    }
+
+    /**
+     * Returns why a caller that {@link #controlsRoot} may not close another client's session, or null if it may. That deletes the
+     * session's ephemeral znodes, whatever the ACLs of their parents.
+     */
+    @Nullable
+    String whyNotCloseSession(DataTree tree) {
+        String reason = whyNotChangeAll(tree);
+        return reason != null || isLocal || isExempt(tree)
+                ? reason
+                : "closing a session needs a caller on the server's own host or an administrator, and the request came from "
+                        + address;
     }
 
     /** Returns why the caller may not replace {@code tree} with {@code uploaded}, or null if it may. */

@@ -53,7 +53,7 @@ public final class AdminPort implements HttpHandler {
 
     /** Commands whose response grows with the number of connections, sessions or watches. */
     private static final Set<String> LISTINGS =
-            Set.of("connections", "dump", "session_record", "stats", "watches", "watches_by_path");
+            Set.of("connections", "dump", "session_record", "sessions", "stats", "watches", "watches_by_path");
 
     /** The routes that do not depend on the caller, unless applications are isolated. */
     private static final Set<String> ANONYMOUS = Set.of("/livez", "/readyz", "/leader", "/stopping");
@@ -208,14 +208,17 @@ public final class AdminPort implements HttpHandler {
         }
         String name = request.path().substring(url.length() + 1);
         Command command = Commands.named(name);
-        if (command == null && DatabaseCommands.named(name) == null && !ShedCommand.isNamed(name)) {
+        boolean isClose = CloseSessionCommand.NAMES.contains(name);
+        if (command == null && DatabaseCommands.named(name) == null && !ShedCommand.isNamed(name) && !isClose) {
             // Compat: errors have status 200, here and below.
             return done(json(200, Command.page(name, Map.of(Command.ERROR, "Unknown command: " + name))));
         }
         if (running == null) {
             return done(json(200, Command.notServing(name)));
         }
-        if (command == null) {
+        if (isClose) {
+            return CloseSessionCommand.answer(request, running);
+        } else if (command == null) {
             return ShedCommand.isNamed(name)
                     ? ShedCommand.answer(name, request, running)
                     : databaseCommands.answer(name, request, running);
@@ -275,7 +278,7 @@ public final class AdminPort implements HttpHandler {
     }
 
     private String links() {
-        return Stream.of(Commands.names(), DatabaseCommands.NAMES, ShedCommand.NAMES)
+        return Stream.of(Commands.names(), DatabaseCommands.NAMES, ShedCommand.NAMES, CloseSessionCommand.NAMES)
                 .flatMap(List::stream)
                 .sorted()
                 .map(name -> "<a href=\"" + settings.commandUrl() + "/" + name + "\">" + name + "</a>\n<br/>\n")

@@ -119,7 +119,8 @@ record Command(
 
     /** Whether the response grows with the number of connections, watches or znodes. */
     boolean isListing() {
-        return List.of("connections", "dump", "watches", "watches_by_path").contains(names.get(0));
+        return List.of("connections", "dump", "sessions", "watches", "watches_by_path")
+                .contains(names.get(0));
     }
 
     static Map<String, Object> notServing(String requestedName) {

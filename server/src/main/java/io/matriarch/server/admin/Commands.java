@@ -68,6 +68,7 @@ final class Commands {
             Command.ofService("server_stats srvr", (server, request) -> ServerReports.statistics(server, null)),
             SessionHistoryCommand.COMMAND,
             SessionRecordCommand.COMMAND,
+            SessionsCommand.COMMAND,
             Command.always(
                             "set_trace_mask stmk",
                             (server, request) -> setTraceMask(server, request.parameter("traceMask")))
@@ -160,9 +161,7 @@ final class Commands {
                 || caller.whyNotAdmitted() == null
                 || caller.isExempt(now.inspection().tree(), "cons");
         List<ConnectionStatus> all = role.entries(now.inspection()).connections(now.clientConnections());
-        if (role.isIsolated()
-                ? role.mayMonitor()
-                : caller.isExempt(now.inspection().tree())) {
+        if (caller.maySeeIdentities(now.inspection().tree())) {
             Map<Long, List<Id>> identities = new HashMap<>();
             ClientServiceMetrics clients = now.inspection().clients();
             all.forEach(line -> identities.put(line.sessionId(), List.copyOf(clients.identitiesOf(line.sessionId()))));

@@ -20,7 +20,6 @@ import io.matriarch.wire.Id;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.HostPort;
 import io.matriarch.wire.election.PeerState;
-import io.matriarch.wire.text.Hex;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -286,17 +285,12 @@ final class ConsoleBackend implements PageServer {
         AdminCaller operator = asSession(caller);
         return Command.ask(server, now -> {
                     DataTree tree = now.inspection().tree();
-                    // Closing a session deletes its ephemeral znodes, whatever the ACLs of their parents.
-                    if (!operator.controlsRoot(tree) || operator.whyNotChangeAll(tree) != null) {
+                    if (!operator.controlsRoot(tree) || operator.whyNotCloseSession(tree) != null) {
                         return End.REFUSED;
-                    } else if (!now.inspection().tree().hasSession(sessionId)
-                            && now.inspection().clients().watchesOf(sessionId, 0) == null) {
-                        return End.UNKNOWN;
                     }
-                    now.endSession(sessionId);
-                    return End.BEGUN;
+                    return CloseSessionCommand.begin(now, sessionId) ? End.BEGUN : End.UNKNOWN;
                 })
                 .whenComplete((end, failure) ->
-                        server.audit(operator.role(), "close_session " + Hex.of(sessionId), end == End.BEGUN));
+                        CloseSessionCommand.audit(server, operator.role(), sessionId, end == End.BEGUN));
     }
 }

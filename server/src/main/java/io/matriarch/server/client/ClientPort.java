@@ -497,7 +497,7 @@ public final class ClientPort {
 
     /** Handles a four-letter word if it is complete, and returns whether it was. */
     boolean tryHandleWord(String word, Bytes received, boolean isInputEnded, ClientLink link) {
-        return words.tryHandle(word, received, isInputEnded, caller(link, () -> accessOf(link), link::answer));
+        return words.tryHandle(word, received, isInputEnded, caller(word, link, () -> accessOf(link), link::answer));
     }
 
     private CallerAccess accessOf(@Nullable ClientLink link) {
@@ -529,13 +529,15 @@ public final class ClientPort {
                 Bytes.utf8(word),
                 true,
                 caller(
+                        word,
                         null,
                         () -> FourLetterWords.listsClients(word) ? CallerAccess.unrestricted(config) : accessOf(null),
                         text -> response.complete(text.asUtf8())));
         return response;
     }
 
-    private WordCaller caller(@Nullable ClientLink link, Supplier<CallerAccess> access, Consumer<Bytes> response) {
+    private WordCaller caller(
+            String word, @Nullable ClientLink link, Supplier<CallerAccess> access, Consumer<Bytes> response) {
         return new WordCaller() {
             @Override
             public CallerAccess access() {
@@ -554,7 +556,11 @@ public final class ClientPort {
 
             @Override
             public boolean isOperator() {
-                return link == null || access().isOperator(identities());
+                // Without isolation, the built-in console shows the load to each of its users, so the whitelist
+                // decides.
+                return link == null
+                        ? !word.equals(FourLetterWords.BUSY) || CallerAccess.isolates(config)
+                        : access().isOperator(identities());
             }
 
             @Override

@@ -73,6 +73,10 @@ final class CoreMetrics {
                     "matriarch_lease_wait_ms",
                     "the length of the wait for old leases after a restore, during which no session is created; otherwise 0",
                     LeaseWait.millis(details.tree()));
+            metrics.gauge(
+                    "matriarch_session_ephemerals_max",
+                    "the largest number of ephemeral znodes that one session owns",
+                    details.tree().maxEphemeralCount());
             metrics.quotas(details.tree().quotas());
             metrics.sequences(details.tree().sequences());
             metrics.counter(

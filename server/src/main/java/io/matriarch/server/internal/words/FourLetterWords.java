@@ -34,8 +34,11 @@ public final class FourLetterWords {
     /** Deviation: a Matriarch command for {@code matriarch ensemble}. It is in the default whitelist. */
     static final String PEER = "peer";
 
-    /** Deviation: a Matriarch command for {@code matriarch ensemble top}. It reveals paths and session ids, so it is off by default. */
-    static final String BUSY = "busy";
+    /** Deviation: a Matriarch command for {@code matriarch ensemble top}. It reveals paths and sessions, so by default only to operators. */
+    public static final String BUSY = "busy";
+
+    /** The words that an operator may send whatever the whitelist says. */
+    private static final Set<String> OF_OPERATORS = Set.of("cons", "dump", BUSY);
 
     /** Reports all metrics. */
     static final String MONITOR = "mntr";
@@ -105,9 +108,9 @@ public final class FourLetterWords {
         if (caller.isRevoked()) {
             return denied + "'s credentials are revoked.\n";
         }
-        // Deviation: the whitelist exists because words are anonymous. An operator gets these two on the admin port
-        // anyway.
-        boolean isExempt = (word.equals("cons") || word.equals("dump")) && isOperator.getAsBoolean();
+        // Deviation: the whitelist exists because words are anonymous. An operator is identified,
+        // and needs these words during an incident, when a restart to change the whitelist would add to it.
+        boolean isExempt = OF_OPERATORS.contains(word) && isOperator.getAsBoolean();
         String refusal = isExempt ? null : refusal(word);
         if (refusal == null && CHANGES.containsKey(word) && !caller.mayAdminister()) {
             return denied

@@ -20,7 +20,7 @@ public interface WordCaller {
     /** Returns the caller's role under the current isolation policy. */
     CallerAccess access();
 
-    /** Whether the caller may list the sessions regardless of the whitelist, as it may on the admin port. */
+    /** Whether the caller may list the sessions and measure their load regardless of the whitelist. */
     default boolean isOperator() {
         return false;
     }
