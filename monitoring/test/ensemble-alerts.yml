@@ -401,3 +401,36 @@ tests:
         exp_samples:
           - {labels: '{alertname="ZooKeeperBackupStale",severity="critical",backup="5f3a09c1",cluster="x"}', value: 1}
       - {expr: *firing, eval_time: 31m, exp_samples: []}
+
+  - name: one session leaks ephemeral znodes until it is closed
+    interval: 1m
+    input_series:
+      - {series: 'matriarch_session_ephemerals_max{job="zk",instance="a"}', values: 0+1000x40 3x20}
+      - {series: 'matriarch_session_ephemerals_max{job="zk",instance="b"}', values: 0+1000x40 3x20}
+      - {series: 'ephemerals_count{job="zk",instance="a"}', values: 900+1000x40 900x20}
+      - {series: 'global_sessions{job="zk",instance="a"}', values: 900x60}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 20m, exp_samples: []}
+      - {expr: *firing, eval_time: 42m, exp_samples: []}
+    alert_rule_test:
+      - eval_time: 30m
+        alertname: ZooKeeperEphemeralLeak
+        exp_alerts:
+          - exp_labels: {severity: warning, job: zk}
+            exp_annotations:
+              summary: A session of zk has grown to 30k ephemeral znodes; run matriarch ensemble sessions to find and close it
+
+  - name: a leak on ZooKeeper servers, many small sessions, and a large one that does not grow
+    interval: 1m
+    input_series:
+      - {series: 'ephemerals_count{job="apache",instance="a"}', values: 0+1000x90}
+      - {series: 'global_sessions{job="apache",instance="a"}', values: 4x90}
+      - {series: 'ephemerals_count{job="many",instance="a"}', values: 0+1000x90}
+      - {series: 'global_sessions{job="many",instance="a"}', values: 0+500x90}
+      - {series: 'matriarch_session_ephemerals_max{job="many",instance="a"}', values: 2x90}
+      - {series: 'matriarch_session_ephemerals_max{job="large",instance="a"}', values: 50000+1x90}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 80m
+        exp_samples:
+          - {labels: '{alertname="ZooKeeperEphemeralLeak",severity="warning",job="apache"}', value: 1}

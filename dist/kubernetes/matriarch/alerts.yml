@@ -206,6 +206,24 @@ groups:
           summary: "{{ or $labels.ensemble $labels.app_kubernetes_io_instance $labels.job }} has a list of children at
             {{ $value | humanizePercentage }} of jute.maxbuffer; matriarch status names the znode"
 
+      # The ephemeral znodes of the largest session. ZooKeeper servers do not report it, so their average stands in as a lower bound.
+      - record: zookeeper:session_ephemerals:max
+        expr: >-
+          max by (cluster, job, namespace, kubernetes_namespace, app_kubernetes_io_instance, ensemble) (
+            matriarch_session_ephemerals_max or ephemerals_count / (global_sessions > 0)
+          )
+
+      # A session that is large by design grows by less than 1% in an hour, which ends the alert.
+      - alert: ZooKeeperEphemeralLeak
+        expr: >-
+          zookeeper:session_ephemerals:max > 10000
+          unless zookeeper:session_ephemerals:max <= 1.01 * (zookeeper:session_ephemerals:max offset 1h)
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "A session of {{ or $labels.ensemble $labels.app_kubernetes_io_instance $labels.job }} has grown to
+            {{ $value | humanize }} ephemeral znodes; run matriarch ensemble sessions to find and close it"
+
       - alert: ZooKeeperDifferentData
         expr: increase(digest_mismatches_count[10m]) > 0
         labels: {severity: critical}
