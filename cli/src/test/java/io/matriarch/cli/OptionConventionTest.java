@@ -48,7 +48,7 @@ class OptionConventionTest {
     /** The commands that never guess their servers, because they maintain an ensemble, work on files or decide who leads. */
     private static final String WITHOUT_DEFAULT_SERVER =
             "matriarch (backup|restore|recover|member .*|history|adopt|server|elect|sidecar|witness"
-                    + "|ensemble (safe-to-stop|rolling-restart|transfer-leader|verify))";
+                    + "|ensemble (close-session|safe-to-stop|rolling-restart|transfer-leader|verify))";
 
     /** The subcommands that need no --json. A top-level command declares this with {@link Trait#NO_JSON}. */
     private static final String WITHOUT_REPORT =

@@ -100,6 +100,19 @@ public final class AdminClient {
         return reply(authorized(open("connections", network.timeoutMillis())), Network.MAX_LENGTH_BYTES);
     }
 
+    /** Lists the sessions with their numbers of ephemeral znodes and watches, or only the session {@code id}. */
+    public Reply sessions(@Nullable Long id) throws IOException {
+        String command = id == null ? "sessions" : "sessions?id=" + Hex.of(id);
+        return reply(authorized(open(command, network.timeoutMillis())), Network.MAX_LENGTH_BYTES);
+    }
+
+    /** Requests that a session be closed. The response does not wait for the commit. */
+    public Reply closeSession(long id) throws IOException {
+        HttpURLConnection connection = authorized(open("close_session?id=" + Hex.of(id), network.timeoutMillis()));
+        connection.setRequestMethod("POST");
+        return reply(connection);
+    }
+
     /** Reads one page of the session record. Unlike the commands of a restore, it accepts any scheme and uses the JVM's proxy settings. */
     Reply sessionRecord(long from) throws IOException {
         return getAsCaller("session_record?from=" + Hex.of(from));

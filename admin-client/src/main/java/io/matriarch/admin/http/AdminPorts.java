@@ -11,6 +11,7 @@ import java.net.URISyntaxException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 
 /** Finds the admin ports of running Matriarch servers through their client ports. */
@@ -42,31 +43,36 @@ public final class AdminPorts {
 
     private static Optional<AdminUrl> query(Network network, Address server) {
         try {
+            return Optional.ofNullable(ofServer(network, server));
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * Returns the admin port of one server, or null if it has none.
+     *
+     * @throws IOException if the server does not respond to {@code peer}
+     */
+    public static @Nullable AdminUrl ofServer(Network network, Address server) throws IOException {
+        try {
             URI own = new URI(Json.MAPPER
                     .readTree(FourLetterWord.send(network, server, "peer"))
                     .path("adminUrl")
                     .asString(""));
             String host = own.getHost();
             if (host == null) {
-                return Optional.empty();
+                return null;
             }
             // These addresses mean something only on the server's machine.
             boolean isLocal = host.matches("[0.]+|\\[[0:]+1?]|localhost|127\\.0\\.0\\.1");
-            return Optional.of(
-                    isLocal
-                            ? new AdminUrl(
-                                    new URI(
-                                            own.getScheme(),
-                                            null,
-                                            server.host(),
-                                            own.getPort(),
-                                            own.getPath(),
-                                            null,
-                                            null),
-                                    server.selected())
-                            : new AdminUrl(own, null));
-        } catch (IOException | JacksonException | URISyntaxException e) {
-            return Optional.empty();
+            return isLocal
+                    ? new AdminUrl(
+                            new URI(own.getScheme(), null, server.host(), own.getPort(), own.getPath(), null, null),
+                            server.selected())
+                    : new AdminUrl(own, null);
+        } catch (JacksonException | URISyntaxException e) {
+            throw new IOException("the response to 'peer' names no valid admin port", e);
         }
     }
 }

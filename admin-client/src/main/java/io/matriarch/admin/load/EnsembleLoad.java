@@ -1,5 +1,6 @@
 package io.matriarch.admin.load;
 
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.server.internal.load.LoadReport;
 import io.matriarch.server.internal.load.Usage.Measure;
 import java.util.ArrayList;
@@ -76,6 +77,11 @@ public final class EnsembleLoad {
     /** Whether a server has listed only the clients and paths that its isolation policy lets the caller see. */
     public boolean isRestricted() {
         return isRestricted;
+    }
+
+    /** Done only if every server was measured, and none has withheld clients or paths. */
+    public Outcome outcome() {
+        return servers.isEmpty() || !failures.isEmpty() || isRestricted ? Outcome.UNKNOWN : Outcome.DONE;
     }
 
     public void fail(String server, String reason) {

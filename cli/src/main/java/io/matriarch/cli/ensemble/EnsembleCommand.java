@@ -15,6 +15,8 @@ import picocli.CommandLine.Spec;
         subcommands = {
             StatusCommand.class,
             TopCommand.class,
+            SessionsCommand.class,
+            CloseSessionCommand.class,
             SafeToStopCommand.class,
             RollingRestartCommand.class,
             TransferLeaderCommand.class,
@@ -29,6 +31,7 @@ public final class EnsembleCommand implements Callable<Integer> {
         spec.commandLine().usage(spec.commandLine().getErr());
         throw new ParameterException(
                 spec.commandLine(),
-                "a command is missing: status, top, safe-to-stop, rolling-restart, transfer-leader or verify");
+                "a command is missing: status, top, sessions, close-session, safe-to-stop, rolling-restart,"
+                        + " transfer-leader or verify");
     }
 }

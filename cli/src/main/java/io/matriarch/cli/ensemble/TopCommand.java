@@ -5,6 +5,7 @@ import io.matriarch.admin.discovery.CannotVerifyException;
 import io.matriarch.admin.discovery.EnsembleDiscovery;
 import io.matriarch.admin.load.EnsembleLoad;
 import io.matriarch.admin.load.LoadQuery;
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.cli.option.TimeSpan;
 import io.matriarch.cli.terminal.ColorOption;
 import io.matriarch.server.internal.load.Usage.Measure;
@@ -12,7 +13,6 @@ import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -26,9 +26,10 @@ import picocli.CommandLine.Spec;
         description = {
             "Show the busiest clients, hosts and paths across all servers, by requests, bytes, watch events or watches.%n",
             "Clients and hosts are counted exactly. Paths are estimated from samples on a busy server. /a/** stands for"
-                    + " all descendants of /a. Each server's 4lw.commands.whitelist must include 'busy', which ZooKeeper"
-                    + " servers do not support.%n",
-            "Exit code: 0 if all servers were measured, 1 if only some were, 2 if none was."
+                    + " all descendants of /a. ZooKeeper servers cannot be measured.%n",
+            "Permission: the certificate of an administrator or a monitor. For other callers, each server's"
+                    + " 4lw.commands.whitelist must include 'busy'.%n",
+            "Exit code: 0 if all servers were measured, 2 if a server was not measured or has withheld clients or paths."
         },
         optionListHeading = "%nOptions:%n",
         footerHeading = "%nExamples:%n",
@@ -84,7 +85,7 @@ public final class TopCommand implements Callable<Integer> {
             discovery = new EnsembleDiscovery(network, ensemble.addresses());
         } catch (CannotVerifyException e) {
             spec.commandLine().getErr().println(e.getMessage());
-            return ExitCode.USAGE;
+            return Outcome.UNKNOWN.exitCode();
         }
         if (durationMillis > 5000) {
             spec.commandLine().getErr().println("Measuring for " + seconds + " s.");
@@ -97,16 +98,15 @@ public final class TopCommand implements Callable<Integer> {
             print(out, load, measure);
             // checkError flushes, and reports a closed pipe.
             if (out.checkError() || !isFollowing || load.servers().isEmpty()) {
-                return load.servers().isEmpty()
-                        ? ExitCode.USAGE
-                        : load.failures().isEmpty() ? ExitCode.OK : ExitCode.SOFTWARE;
+                return load.outcome().exitCode();
             }
         }
     }
 
     private void print(PrintWriter out, EnsembleLoad load, Measure measure) {
         if (isJson) {
-            out.println(load.json(measure, limit));
+            out.println(
+                    load.json(measure, limit).put(Outcome.FIELD, load.outcome().id()));
             return;
         }
         if (isFollowing && colors.isEnabled()) {

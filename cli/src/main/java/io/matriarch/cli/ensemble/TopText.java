@@ -3,6 +3,7 @@ package io.matriarch.cli.ensemble;
 import io.matriarch.admin.load.EnsembleLoad;
 import io.matriarch.admin.load.EnsembleLoad.Row;
 import io.matriarch.admin.load.Rates;
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.cli.terminal.Columns;
 import io.matriarch.cli.terminal.Table;
 import io.matriarch.server.internal.load.Usage.Measure;
@@ -33,6 +34,10 @@ final class TopText {
             out.println("NOTE: " + EnsembleLoad.RESTRICTION);
         }
         load.failures().forEach((server, reason) -> out.println("WARNING: " + server + " is not included: " + reason));
+        out.println(
+                load.outcome() == Outcome.DONE
+                        ? "All servers were measured."
+                        : "Unknown: the source of the load may be missing from this result.");
     }
 
     private static void table(PrintWriter out, String head, List<Row> rows) {

@@ -90,10 +90,10 @@ class TopCommandTest {
                             "watches",
                             "--limit",
                             "1"))
-                    .isEqualTo(1);
+                    .isEqualTo(2);
             assertThat(out.toString())
                     .containsPattern(" 30  /watched/\\*\\*\n")
-                    .contains("WARNING: " + ensemble.server(2).connectString());
+                    .contains("WARNING: " + ensemble.server(2).connectString(), "Unknown: ");
         }
     }
 
