@@ -1,5 +1,6 @@
 package io.matriarch.admin.batch;
 
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.wire.ZnodePath;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -34,9 +35,13 @@ public final class SubtreeDeletion {
     private final int maxRequests;
     private final LongConsumer progress;
     private final List<String> queued = new ArrayList<>();
+    /** The deletes whose responses have not been counted, oldest first. */
+    private final Deque<RequestWindow.Response<Void>> inFlight = new ArrayDeque<>();
+
     private long queuedBytes;
     private long deleted;
     private boolean isRootGone;
+    private boolean isReplyLost;
 
     /** A znode on the way from the root to the current one. Its path is a prefix of the current path. */
     private static final class Level {
@@ -76,9 +81,19 @@ public final class SubtreeDeletion {
         this.progress = progress;
     }
 
-    /** The number of confirmed deletes. After a failure, the requests in flight may have deleted more. */
+    /** The number of confirmed deletes. If the outcome is unknown, more znodes may have been deleted. */
     public long deleted() {
         return deleted;
+    }
+
+    /** Returns the effect of {@link #run}, also if it has failed. */
+    public Outcome outcome() {
+        if (isRootGone) {
+            return Outcome.DONE;
+        } else if (isReplyLost || !inFlight.isEmpty()) {
+            return Outcome.UNKNOWN;
+        }
+        return deleted > 0 ? Outcome.PARTLY_DONE : Outcome.NOT_DONE;
     }
 
     /** Deletes the subtree. Throws NoNode if the root is missing, and NotEmpty if another client cannot be kept from refilling it. */
@@ -91,6 +106,11 @@ public final class SubtreeDeletion {
                 traverse();
                 flush();
             }
+        } catch (KeeperException e) {
+            while (!inFlight.isEmpty()) {
+                count(inFlight.getFirst());
+            }
+            throw e;
         } finally {
             blocker.restore();
         }
@@ -157,9 +177,11 @@ public final class SubtreeDeletion {
                 deleted += client.multi(ops).size();
                 ops.forEach(op -> blocker.deleted(op.getPath()));
                 progress.accept(deleted);
-            } catch (KeeperException.ConnectionLossException e) {
-                throw e;
             } catch (KeeperException e) {
+                if (WriteErrors.outcomeOf(e.code()) == Outcome.UNKNOWN) {
+                    isReplyLost = true;
+                    throw e;
+                }
                 // Single requests skip a missing child, descend into a branch, or name the znode at fault.
                 remaining.addAll(names.subList(next - ops.size(), next));
             }
@@ -176,23 +198,36 @@ public final class SubtreeDeletion {
     }
 
     private void flush() throws KeeperException, InterruptedException {
-        RequestWindow.forEach(
-                queued, maxRequests, path -> window.delete(path, path.equals(root) ? rootVersion : -1), this::confirm);
+        RequestWindow.forEach(queued, maxRequests, this::send, this::confirm);
         queued.clear();
         queuedBytes = 0;
     }
 
+    private RequestWindow.Response<Void> send(String path) {
+        inFlight.add(window.delete(path, path.equals(root) ? rootVersion : -1));
+        return inFlight.getLast();
+    }
+
     private void confirm(RequestWindow.Response<Void> delete) throws KeeperException, InterruptedException {
-        Code code = delete.code();
+        Code code = count(delete);
         switch (code) {
-            case OK, NONODE -> {
-                deleted += code == Code.OK ? 1 : 0;
-                isRootGone |= delete.path.equals(root);
-                blocker.deleted(delete.path);
-                progress.accept(deleted);
-            }
+            case OK, NONODE -> progress.accept(deleted);
             case NOTEMPTY -> blocker.refilled(delete.path);
             default -> throw KeeperException.create(code, delete.path);
         }
+    }
+
+    /** Waits for the oldest delete in flight, and records its effect. */
+    private Code count(RequestWindow.Response<Void> delete) throws InterruptedException {
+        Code code = delete.code();
+        inFlight.removeFirst();
+        if (code == Code.OK || code == Code.NONODE) {
+            deleted += code == Code.OK ? 1 : 0;
+            isRootGone |= delete.path.equals(root);
+            blocker.deleted(delete.path);
+        } else {
+            isReplyLost |= WriteErrors.outcomeOf(code) == Outcome.UNKNOWN;
+        }
+        return code;
     }
 }
