@@ -79,3 +79,20 @@ test('only a Matriarch server has a commit line', async () => {
   assert.equal(commitLine({ ...server, commit: null, commitDate: null }), 'commit unknown');
   assert.equal(commitLine({ product: 'ZooKeeper' }), null);
 });
+
+test('the link to an election in progress names that election after later ones', async () => {
+  const { electionLinkId, electionOfLink } = await load('text.js');
+  const [first, running] = [{ id: '1', atMicros: 100, tookMicros: 50 }, { id: 'now', atMicros: 900, tookMicros: null }];
+  const link = electionLinkId(running);
+  assert.equal(electionOfLink([running, first], link), 'now');
+  const later = [{ ...running, atMicros: 5000 }, { id: '2', atMicros: 890, tookMicros: 300 }, first];
+  assert.equal(electionOfLink(later, link), '2');
+  assert.equal(electionOfLink(later, electionLinkId(first)), '1');
+  assert.equal(electionOfLink([first], 'now'), '1');
+});
+
+test('only not_done says that nothing was changed', async () => {
+  const { outcomeTitle } = await load('text.js');
+  const outcomes = ['done', 'not_done', 'partly_done', 'unknown', undefined];
+  assert.deepEqual(outcomes.filter((one) => outcomeTitle(one).includes('Nothing')), ['not_done']);
+});

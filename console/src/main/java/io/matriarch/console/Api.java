@@ -6,6 +6,7 @@ import io.matriarch.admin.journal.ElectionHistory;
 import io.matriarch.admin.leader.CandidateZnode;
 import io.matriarch.admin.leader.ElectionQueue;
 import io.matriarch.admin.load.EnsembleLoad;
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.console.access.SessionPool;
 import io.matriarch.console.access.VisiblePaths;
 import io.matriarch.console.candidates.CandidateJson;
@@ -15,10 +16,12 @@ import io.matriarch.console.ensemble.Clients;
 import io.matriarch.console.ensemble.EnsembleMonitor;
 import io.matriarch.console.playground.PlaygroundRunner;
 import io.matriarch.console.request.ApiException;
+import io.matriarch.console.request.CredentialsHeader;
 import io.matriarch.console.request.RequestParameters;
 import io.matriarch.console.request.WriteLimit;
 import io.matriarch.console.stream.Streams;
 import io.matriarch.console.znode.ChangeLog;
+import io.matriarch.console.znode.PasswordCheck;
 import io.matriarch.console.znode.Writes;
 import io.matriarch.console.znode.ZnodeHistory;
 import io.matriarch.console.znode.Znodes;
@@ -51,7 +54,7 @@ final class Api {
     static final String PREFIX = "/api/v1/";
 
     /** The header with the caller's ZooKeeper credentials, such as {@code digest:ann:password}. */
-    static final String CREDENTIALS = "X-ZooKeeper-Auth";
+    static final String CREDENTIALS = CredentialsHeader.NAME;
 
     private static final String ELECTION = "elections/";
 
@@ -122,7 +125,7 @@ final class Api {
         return request.readBody(limit.maxBodyBytes(isJson), isJson ? JSON_EXPANSION : RAW_EXPANSION);
     }
 
-    private static boolean isRead(HttpRequest request) {
+    static boolean isRead(HttpRequest request) {
         return request.method().equals("GET") || request.method().equals("HEAD");
     }
 
@@ -141,9 +144,9 @@ final class Api {
             }
             return isRead(request) ? read(what, path, request) : json(200, write(what, path, request, body));
         } catch (ApiException e) {
-            return refusal(e);
+            return refusal(request, e);
         } catch (KeeperException e) {
-            return refusal(ApiException.of(e, path));
+            return refusal(request, ApiException.of(e, path));
         }
     }
 
@@ -154,7 +157,7 @@ final class Api {
             return clients.end(credentials(request), RequestParameters.parameter(request, "session", ""));
         }
         try (SessionPool.Session session = callers.session(credentials(request))) {
-            return writes.answer(session.client(), what, path, request, body);
+            return writes.answer(session.client(), what, path, request, body).put(Outcome.FIELD, Outcome.DONE.id());
         }
     }
 
@@ -167,9 +170,29 @@ final class Api {
         RequestParameters.requirePath(path);
         if (what.equals("events")) {
             return events(path, request);
+        } else if (what.equals("identity")) {
+            return json(request, identity(path, request));
         }
         try (SessionPool.Session session = callers.session(reader(request))) {
             return look(what, path, request, session.client());
+        }
+    }
+
+    private JsonNode identity(String path, HttpRequest request)
+            throws ApiException, KeeperException, InterruptedException {
+        List<Credentials> all = credentials(request);
+        if (request.header(CREDENTIALS) == null || !all.getLast().scheme().equals("digest")) {
+            throw ApiException.badRequest(CREDENTIALS + " must have the digest credentials to check");
+        }
+        String secret = all.getLast().secret().asUtf8();
+        try (SessionPool.Session signedIn = callers.session(all)) {
+            Writes.sync(signedIn.client());
+            try (SessionPool.Session anonymous = callers.session(List.copyOf(all.subList(0, all.size() - 1)))) {
+                return PasswordCheck.run(
+                        signedIn.client(), anonymous.client(), secret.substring(0, secret.indexOf(':')), path);
+            } catch (ApiException | KeeperException e) {
+                return PasswordCheck.withoutComparison();
+            }
         }
     }
 
@@ -311,7 +334,10 @@ final class Api {
             case "candidates" ->
                 json(
                         request,
-                        request.parameter("path") == null ? candidates.list(client) : candidates.at(client, path));
+                        request.parameter("path") == null
+                                ? candidates.list(
+                                        client, () -> clients.queues(new VisiblePaths(callers, reader(request))))
+                                : candidates.at(client, path));
             case "leader" -> leader(request, ElectionQueue.readLeader(client, path), isRaw);
             default -> throw new ApiException(404, "NOTHING_HERE", "unknown endpoint " + PREFIX + what);
         };
@@ -354,22 +380,16 @@ final class Api {
                     .forEach(proof -> all.add(Credentials.of(proof.scheme(), proof.secret())));
         }
         String text = request.header(CREDENTIALS);
-        if (text == null) {
-            return all;
+        if (text != null) {
+            all.add(CredentialsHeader.parse(text));
         }
-        int colon = text.indexOf(':');
-        if (colon <= 0 || (text.startsWith("digest:") && text.indexOf(':', colon + 1) < 0)) {
-            throw ApiException.badRequest(
-                    CREDENTIALS + " must have the form SCHEME:SECRET, such as" + " digest:USER:PASSWORD");
-        }
-        all.add(Credentials.of(text.substring(0, colon), text.substring(colon + 1)));
         return all;
     }
 
     // --- responses ---
 
-    HttpAnswer refusal(BodyTooLargeException why) {
-        return refusal(limit.tooLarge("The request is too large: " + why.getMessage()));
+    HttpAnswer refusal(HttpRequest request, BodyTooLargeException why) {
+        return refusal(request, limit.tooLarge("The request is too large: " + why.getMessage()));
     }
 
     /** Limits each of the caches. */
@@ -378,10 +398,12 @@ final class Api {
         streams.limitCache(bytes);
     }
 
-    HttpAnswer refusal(ApiException why) {
+    HttpAnswer refusal(HttpRequest request, ApiException why) {
+        ObjectNode body =
+                Json.MAPPER.createObjectNode().put("error", why.code()).put("message", why.getMessage());
         return json(
                 why.status(),
-                Json.MAPPER.createObjectNode().put("error", why.code()).put("message", why.getMessage()));
+                isRead(request) ? body : body.put(Outcome.FIELD, why.outcome().id()));
     }
 
     /** Responds to a read. Escaping can make JSON six times larger than the data, so the memory is reserved first. */

@@ -2,6 +2,7 @@ package io.matriarch.console;
 
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.Network;
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.admin.report.SuggestedCommands;
 import io.matriarch.console.access.SessionPool;
 import io.matriarch.console.candidates.Candidates;
@@ -133,7 +134,7 @@ final class Console implements HttpHandler, AutoCloseable {
         limitCaches();
         return api.body(what, request)
                 .thenCompose(bytes -> CompletableFuture.supplyAsync(() -> respond(what, request, bytes), workers))
-                .exceptionally(this::failure)
+                .exceptionally(failure -> failure(request, failure))
                 .thenApply(RequestFilter::withSecurityHeaders);
     }
 
@@ -146,30 +147,34 @@ final class Console implements HttpHandler, AutoCloseable {
             return api.answer(what, request, body);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return HttpAnswer.text(503, "the console is shutting down\n");
+            return api.refusal(
+                    request, new ApiException(503, "STOPPING", "the console is shutting down", Outcome.UNKNOWN));
         }
     }
 
-    private HttpAnswer failure(Throwable failure) {
+    private HttpAnswer failure(HttpRequest request, Throwable failure) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
         if (cause instanceof ApiException refusal) {
-            return api.refusal(refusal);
+            return api.refusal(request, refusal);
         } else if (cause instanceof BodyTooLargeException tooLarge) {
-            return api.refusal(tooLarge);
+            return api.refusal(request, tooLarge);
         } else if (cause instanceof OverloadedException) {
-            return busy(String.valueOf(cause.getMessage()));
+            return busy(request, String.valueOf(cause.getMessage()));
         } else if (cause instanceof RejectedExecutionException) {
-            return busy("Too many requests are in flight. Retry later.");
+            return busy(request, "Too many requests are in flight. Retry later.");
         } else if (cause instanceof EOFException) {
-            return api.refusal(ApiException.badRequest("The request body is incomplete or malformed."));
+            return api.refusal(request, ApiException.badRequest("The request body is incomplete or malformed."));
         }
         LOG.warn("Console request failed", cause);
-        return HttpAnswer.text(500, "internal error; see the console's log for details\n");
+        return api.refusal(
+                request,
+                new ApiException(
+                        500, "INTERNAL", "internal error; see the console's log for details", Outcome.UNKNOWN));
     }
 
-    private HttpAnswer busy(String message) {
-        return api.refusal(new ApiException(503, "BUSY", message)).with("Retry-After", "1");
+    private HttpAnswer busy(HttpRequest request, String message) {
+        return api.refusal(request, new ApiException(503, "BUSY", message)).with("Retry-After", "1");
     }
 
     private static CompletableFuture<HttpAnswer> done(HttpAnswer answer) {

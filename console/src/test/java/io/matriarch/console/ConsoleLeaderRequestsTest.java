@@ -59,7 +59,7 @@ class ConsoleLeaderRequestsTest {
             send(console, "POST", "/leader/run", 400, ANN);
             send(console, "POST", "/leader/step-down?path=/report&forMillis=-1", 400, ANN);
             assertThat(send(console, "POST", "/leader/step-down?path=/report&leader=former", 409, ANN))
-                    .contains("REFUSED");
+                    .contains("REFUSED", "\"generalOutcome\":\"not_done\"");
             assertThat(send(console, "GET", "/candidates?path=/report/instances", 200, ANN))
                     .contains(
                             "\"manual\":true",

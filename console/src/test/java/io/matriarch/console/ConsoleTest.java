@@ -65,7 +65,7 @@ class ConsoleTest {
         JsonNode description = console.get("openapi.json");
         OpenApiCheck check = new OpenApiCheck(description);
         for (String query : check.queries()) {
-            HttpResponse<String> answer = console.send("GET", "/api/v1" + query, "");
+            HttpResponse<String> answer = console.send("GET", "/api/v1" + query, "", Api.CREDENTIALS, "digest:a:b");
             if (query.startsWith("/history")) {
                 assertThat(answer.body()).contains("NO_HISTORY", "admin port");
                 continue;
@@ -163,6 +163,8 @@ class ConsoleTest {
                 "/app.js",
                 "/dom.js",
                 "/api.js",
+                "/account.js",
+                "/requests.js",
                 "/words.js",
                 "/text.js",
                 "/json.js",

@@ -560,8 +560,7 @@ class ServerConsoleTest {
             other.create("/its", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
             String session = Hex.of(other.getSessionId());
             assertThat(send("DELETE", "sessions?session=0x1").statusCode()).isEqualTo(404);
-            assertThat(send("DELETE", "sessions?session=" + session).statusCode())
-                    .isEqualTo(200);
+            assertThat(send("DELETE", "sessions?session=" + session).body()).contains("\"outcome\":\"done\"");
             assertThat(expired.await(20, TimeUnit.SECONDS)).isTrue();
             assertThat(client.exists("/its", false)).isNull();
         } finally {

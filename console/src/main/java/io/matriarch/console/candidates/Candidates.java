@@ -6,6 +6,7 @@ import io.matriarch.admin.leader.ElectionSearch;
 import io.matriarch.admin.leader.ElectionState;
 import io.matriarch.admin.leader.JobState;
 import io.matriarch.admin.leader.RunHistory;
+import io.matriarch.console.request.ApiException;
 import io.matriarch.console.request.ReadLimit;
 import io.matriarch.server.json.Json;
 import io.matriarch.wire.text.Hex;
@@ -14,12 +15,14 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
 import org.jspecify.annotations.Nullable;
@@ -42,22 +45,32 @@ public final class Candidates {
     /** The keys of {@link #leaderships} that had no readable leader at the last look, longest first. Guarded by that map. */
     private final Set<String> vacant = new LinkedHashSet<>();
 
-    private record Found(ElectionSearch search, long atNanos) {}
+    private record Found(ElectionSearch search, List<String> paths, long atNanos) {}
+
+    /** A source of the znodes that have candidates, for a tree that is too large to search. */
+    public interface Queues {
+        List<String> paths() throws ApiException, InterruptedException;
+    }
 
     /** The period in which a candidate was observed as the leader. */
     private record LeaderTerm(String name, String session, long fromMillis, long toMillis) {}
 
     /** Returns all elections that {@code client} can read. */
-    public ObjectNode list(ZooKeeper client) throws KeeperException, InterruptedException {
-        ElectionSearch search = search(client);
+    public ObjectNode list(ZooKeeper client, Queues queues) throws ApiException, KeeperException, InterruptedException {
+        Found result = search(client, queues);
+        ElectionSearch search = result.search();
         ObjectNode root = Json.MAPPER.createObjectNode().put("complete", search.isComplete());
         ArrayNode elections = root.putArray("elections");
         ArrayNode leaderless = root.putArray("jobsWithoutInstances");
         int unreadable = search.unreadable().size();
         long dataBytes = 0;
-        for (String path : search.paths()) {
+        Set<String> listed = new HashSet<>();
+        for (String path : result.paths()) {
             try {
                 ElectionState state = ElectionState.readOrEmpty(client, path, ElectionQueue.Selection.LEADER, null);
+                if (!listed.add(state.queue().path())) {
+                    continue; // a job, and then its election
+                }
                 if (state.queue().isElection()) {
                     dataBytes += state.queue().candidates().get(0).data().length();
                     if (dataBytes > ReadLimit.MAX_DATA_BYTES && !elections.isEmpty()) {
@@ -66,7 +79,7 @@ public final class Candidates {
                     }
                     one(elections.addObject(), state);
                 } else if (state.job() != null) {
-                    leaderless.add(path);
+                    leaderless.add(state.job().path());
                 }
             } catch (KeeperException.NoAuthException e) {
                 unreadable++;
@@ -87,7 +100,10 @@ public final class Candidates {
         JobState job = state.job();
         if (job != null) {
             RunHistory history = RunHistory.read(client, job, null);
+            JobSchedule schedule = JobSchedule.read(client, job.path());
             history.addTo(node.withObjectProperty("job")
+                    .put("schedule", schedule.text())
+                    .put("nextRunMillis", millis(schedule.next()))
                     .put("problem", history.problem())
                     .putArray("runs"));
         }
@@ -193,19 +209,26 @@ public final class Candidates {
         }
     }
 
-    private ElectionSearch search(ZooKeeper client) throws KeeperException {
+    private Found search(ZooKeeper client, Queues queues) throws ApiException, KeeperException, InterruptedException {
         long id = client.getSessionId();
         synchronized (found) {
             found.values().removeIf(old -> System.nanoTime() - old.atNanos() > SEARCH_NANOS);
             Found known = found.get(id);
             if (known != null) {
-                return known.search();
+                return known;
             }
         }
         ElectionSearch search = ElectionSearch.run(client, "/", SEARCH_LIMIT);
+        List<String> paths = search.isComplete()
+                ? search.paths()
+                : Stream.concat(search.paths().stream(), queues.paths().stream())
+                        .distinct()
+                        .limit(2L * SEARCH_LIMIT)
+                        .toList();
+        Found result = new Found(search, paths, System.nanoTime());
         synchronized (found) {
-            found.put(id, new Found(search, System.nanoTime()));
+            found.put(id, result);
         }
-        return search;
+        return result;
     }
 }

@@ -69,12 +69,14 @@ public final class LeaderRequests {
     }
 
     private static Response response(ControlResult result) {
+        ObjectNode body =
+                result.toJson().put("generalOutcome", result.outcome().general().id());
         return switch (result.outcome()) {
-            case DONE -> new Response(200, result.toJson());
-            case ACCEPTED -> new Response(202, result.toJson());
+            case DONE -> new Response(200, body);
+            case ACCEPTED -> new Response(202, body);
             // Not 5xx for an unknown outcome, because proxies and clients would repeat the request.
             case REFUSED, WITHDRAWN, OTHER_LEADER, UNKNOWN ->
-                new Response(409, result.toJson().put("error", result.outcome().name()));
+                new Response(409, body.put("error", result.outcome().name()));
         };
     }
 }

@@ -2,13 +2,16 @@ package io.matriarch.console.ensemble;
 
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.Credentials;
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.admin.status.EnsembleOverview;
 import io.matriarch.console.access.SessionPool;
 import io.matriarch.console.access.VisiblePaths;
 import io.matriarch.console.request.ApiException;
 import io.matriarch.console.znode.ChangeLog;
+import io.matriarch.console.znode.Writes;
 import io.matriarch.server.admin.PageServer;
 import io.matriarch.server.json.Json;
+import io.matriarch.wire.ZnodePath;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -18,6 +21,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.zookeeper.KeeperException;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -155,11 +159,13 @@ public final class Clients {
                         .filter(path -> path.contains(query.find()))
                         .toList()));
         Set<String> own = ownSessions.sessionIds();
+        Client owner = owner(now, hits, query.find());
         List<Client> matching = now.clients().stream()
                 .filter(client -> client.address().contains(query.find())
                         || client.session().contains(query.find())
                         || now.ephemerals().of(client.session()).stream().anyMatch(hits::contains))
-                .sorted(Comparator.comparing(client -> own.contains(client.session())))
+                .sorted(Comparator.comparing((Client client) -> !client.equals(owner))
+                        .thenComparing(client -> own.contains(client.session())))
                 .toList();
         List<Client> listed = first(matching, MAX_LISTED);
         visible.check(listed.stream()
@@ -179,7 +185,11 @@ public final class Clients {
             List<String> owned = now.ephemerals().of(client.session());
             List<String> checked = first(owned, query.maxEphemerals());
             List<String> readable = visible.ofRecent(checked);
-            List<String> shown = Stream.concat(owned.stream().filter(hits::contains), readable.stream())
+            List<String> shown = Stream.concat(
+                            owned.stream()
+                                    .filter(hits::contains)
+                                    .sorted(Comparator.comparing(path -> !isAt(now, path, query.find()))),
+                            readable.stream())
                     .distinct()
                     .limit(query.maxEphemerals())
                     .toList();
@@ -192,9 +202,53 @@ public final class Clients {
             }
         }
         root.put("matching", matching.size());
+        if (owner != null) {
+            root.putObject("owner")
+                    .put("session", owner.session())
+                    .put("client", owner.address())
+                    .put(
+                            "waiting",
+                            hits.contains(query.find()) ? null : (Long) waiting(now, hits, query.find(), owner));
+        }
         now.untold().forEach(root.putArray("notTold")::add);
         now.omissions().forEach(root.putArray("omissions")::add);
         return root;
+    }
+
+    /** Returns the client that owns the znode {@code wanted}, or the first sequential child of it. */
+    private static @Nullable Client owner(Listing now, Set<String> visible, String wanted) {
+        return now.clients().stream()
+                .filter(client -> now.ephemerals().of(client.session()).stream()
+                        .filter(path -> visible.contains(path) && isAt(now, path, wanted))
+                        .anyMatch(path -> path.equals(wanted) || now.positions().getOrDefault(path, -1) == 0))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static long waiting(Listing now, Set<String> visible, String wanted, Client owner) {
+        return now.clients().stream()
+                .filter(client -> !client.equals(owner))
+                .filter(client -> now.ephemerals().of(client.session()).stream()
+                        .anyMatch(path -> visible.contains(path) && isAt(now, path, wanted)))
+                .count();
+    }
+
+    /** Returns whether {@code path} is {@code wanted}, or an entry in its queue. */
+    private static boolean isAt(Listing now, String path, String wanted) {
+        return path.equals(wanted)
+                || (now.positions().containsKey(path)
+                        && ZnodePath.parentOrRoot(path).equals(wanted));
+    }
+
+    /** Returns the visible znodes that have sequential ephemeral children. The list is empty unless a server allows {@code dump}. */
+    public List<String> queues(VisiblePaths visible) throws ApiException, InterruptedException {
+        List<String> heads = listing.get().positions().entrySet().stream()
+                .filter(entry -> entry.getValue() == 0)
+                .map(Map.Entry::getKey)
+                .sorted()
+                .limit(MAX_LISTED)
+                .toList();
+        return visible.ofRecent(heads).stream().map(ZnodePath::parentOrRoot).toList();
     }
 
     private static <T> List<T> first(List<T> all, int limit) {
@@ -240,20 +294,26 @@ public final class Clients {
     }
 
     /** Closes a session, which deletes its ephemeral znodes. */
-    public ObjectNode end(List<Credentials> caller, String session) throws ApiException {
+    public ObjectNode end(List<Credentials> caller, String session) throws ApiException, InterruptedException {
         if (server == null) {
             throw new ApiException(
                     501, "NOT_HERE", "only the console on a Matriarch server's admin port can close sessions");
         } else if (!session.matches("0x[0-9a-f]{1,16}")) {
             throw ApiException.badRequest("session must be a hexadecimal id, such as 0x100001234560000");
         }
+        boolean wasServing = isSynced(caller);
         PageServer.End end =
                 ChangeLog.await(server.endSession(ChangeLog.proofs(caller), ChangeLog.parseSessionId(session)), null);
         if (end == null) {
-            throw new ApiException(503, "NO_SERVER", "the server did not respond in time");
+            throw new ApiException(503, "NO_SERVER", "the server did not respond in time", Outcome.UNKNOWN);
         }
         return switch (end) {
-            case BEGUN -> Json.MAPPER.createObjectNode().put("session", session);
+            // The sync follows the close through the same server, so it returns after the close is committed.
+            case BEGUN ->
+                Json.MAPPER
+                        .createObjectNode()
+                        .put("session", session)
+                        .put(Outcome.FIELD, (wasServing && isSynced(caller) ? Outcome.DONE : Outcome.UNKNOWN).id());
             case UNKNOWN -> throw new ApiException(404, "NO_SESSION", "session " + session + " does not exist");
             case REFUSED ->
                 throw new ApiException(
@@ -265,6 +325,15 @@ public final class Clients {
                                         + " if ACLs or required authentication restrict clients,"
                                         + " it requires the super user or a user that the root's ACL names");
         };
+    }
+
+    private boolean isSynced(List<Credentials> caller) throws InterruptedException {
+        try (SessionPool.Session session = ownSessions.session(caller)) {
+            Writes.sync(session.client());
+            return true;
+        } catch (ApiException | KeeperException e) {
+            return false;
+        }
     }
 
     private static double rounded(double value) {

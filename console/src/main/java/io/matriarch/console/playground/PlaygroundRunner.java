@@ -15,11 +15,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -62,9 +65,32 @@ public final class PlaygroundRunner {
         root.put("complete", reached >= last + 5_000 && !journals.isFull());
         root.set("writes", ensemble.clients() == 0 ? null : journals.writes.json(reached));
         root.set("elections", elections);
+        addFinalState(
+                root,
+                elections.path(0),
+                all.stream().filter(action -> action.atMillis() <= reached).toList());
         String chosen = id == null ? elections.path(0).path("id").asString("") : id;
         root.set("election", electionHistory.election(chosen));
         return root;
+    }
+
+    /** Adds the leader and the killed servers at the end. A killed server records nothing, so the journals alone cannot tell. */
+    private static void addFinalState(ObjectNode root, JsonNode lastElection, List<Playground.Action> actions) {
+        int winner = lastElection.path("leader").asInt(0);
+        long electedMicros = lastElection.path("atMicros").asLong(0)
+                + lastElection.path("tookMicros").asLong(0);
+        boolean isLeading = winner != 0 && lastElection.path("tookMicros").isNumber();
+        Set<Integer> down = new TreeSet<>();
+        for (Playground.Action action : actions) {
+            if (action.kind() == Playground.Kind.KILL) {
+                down.add(action.sid());
+                isLeading &= action.sid() != winner || BEGIN_MICROS + action.atMillis() * 1000 < electedMicros;
+            } else if (action.kind() == Playground.Kind.START) {
+                down.remove(action.sid());
+            }
+        }
+        root.put("leader", isLeading && !down.contains(winner) ? (Integer) winner : null);
+        down.forEach(root.putArray("down")::add);
     }
 
     private static List<Playground.Action> parse(String text, int servers) throws ApiException {

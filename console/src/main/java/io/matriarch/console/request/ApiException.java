@@ -1,5 +1,7 @@
 package io.matriarch.console.request;
 
+import io.matriarch.admin.batch.WriteErrors;
+import io.matriarch.admin.report.Outcome;
 import java.io.Serial;
 import org.apache.zookeeper.KeeperException;
 
@@ -10,9 +12,16 @@ public final class ApiException extends Exception {
 
     private final int status;
     private final String code;
+    private final Outcome outcome;
 
+    /** Creates the error of a request that has changed nothing. */
     public ApiException(int status, String code, String message) {
+        this(status, code, message, Outcome.NOT_DONE);
+    }
+
+    public ApiException(int status, String code, String message, Outcome outcome) {
         super(message);
+        this.outcome = outcome;
         this.status = status;
         this.code = code;
     }
@@ -21,7 +30,16 @@ public final class ApiException extends Exception {
         return new ApiException(400, "BAD_REQUEST", message);
     }
 
-    /** Converts a ZooKeeper error. {@code path} is the requested path, used if the error carries none. */
+    /** Converts the error of a write that was sent, and that a server may have applied. */
+    public static ApiException ofWrite(KeeperException failure, String path) {
+        return of(failure, path).with(WriteErrors.outcomeOf(failure.code()));
+    }
+
+    public ApiException with(Outcome other) {
+        return new ApiException(status, code, String.valueOf(getMessage()), other);
+    }
+
+    /** Converts the error of a read. {@code path} is the requested path, used if the error carries none. */
     public static ApiException of(KeeperException refusal, String path) {
         String where = refusal.getPath() == null ? path : refusal.getPath();
         String code = refusal.code().name();
@@ -62,6 +80,10 @@ public final class ApiException extends Exception {
 
     public int status() {
         return status;
+    }
+
+    public Outcome outcome() {
+        return outcome;
     }
 
     public String code() {

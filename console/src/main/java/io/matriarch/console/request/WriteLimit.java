@@ -1,5 +1,6 @@
 package io.matriarch.console.request;
 
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.server.config.ServerConfig;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -44,19 +45,21 @@ public record WriteLimit(int maxBytes, boolean isKnown) {
         return isKnown ? maxBytes : DEFAULT_BODY_BYTES;
     }
 
-    /** Runs {@code write}, which sends {@code request}, or rejects it with 413. */
-    public <T> T send(Record request, Write<T> write) throws ApiException, KeeperException, InterruptedException {
+    /** Runs {@code write}, which sends {@code request}, or rejects it with 413. An error carries the write's outcome. */
+    public <T> T send(String path, Record request, Write<T> write) throws ApiException, InterruptedException {
         int sizeBytes = sizeOf(request);
         if (sizeBytes > maxBytes && isKnown) {
             throw tooLarge("The write takes " + sizeBytes + " bytes");
         }
         try {
             return write.send();
-        } catch (KeeperException.ConnectionLossException e) {
-            if (sizeBytes > maxBytes) {
-                throw tooLarge("The server closed the connection after a write of " + sizeBytes + " bytes");
+        } catch (KeeperException e) {
+            if (e.code() == KeeperException.Code.CONNECTIONLOSS && sizeBytes > maxBytes) {
+                // The servers may have a higher limit, and the connection may have been lost for another reason.
+                throw tooLarge("The server closed the connection after a write of " + sizeBytes + " bytes")
+                        .with(Outcome.UNKNOWN);
             }
-            throw e;
+            throw ApiException.ofWrite(e, path);
         }
     }
 

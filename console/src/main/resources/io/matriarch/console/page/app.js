@@ -1,7 +1,8 @@
 // Entry point: routing, polling, search and keyboard shortcuts.
-import { ask, signIn } from './api.js';
+import { openAccount, verify } from './account.js';
+import { ask } from './api.js';
 import candidates from './candidates.js';
-import { question, setWritable } from './dialog.js';
+import { setWritable } from './dialog.js';
 import { $, brief, h, item, link, render } from './dom.js';
 import elections from './elections.js';
 import { icon } from './icons.js';
@@ -14,7 +15,8 @@ import { visible } from './text.js';
 import tree from './tree.js';
 import { answer, capital, connectionOptions, copyable, health } from './words.js';
 
-// Each view is created from the rest of the URL. load() fetches data, draw() renders it, and `every` is the poll interval in ms.
+// Each view is created from the rest of the URL's path, and its query.
+// load() fetches data, draw() renders it, and `every` is the poll interval in ms.
 const VIEWS = { overview, elections, candidates, tree, sessions, load: loadView, members, playground };
 const LOADING_DELAY_MILLIS = 400; // before the loading message appears
 
@@ -22,9 +24,13 @@ let view = null;
 let shown = null;
 let options = null; // how a command connects to the ensemble, once that is known
 
-const parts = () => location.hash.slice(2).split('/').map((one) => {
+const parts = () => location.hash.slice(2).split('?')[0].split('/').map((one) => {
   try { return decodeURIComponent(one); } catch { return one; }
 });
+
+const query = () => new URLSearchParams(location.hash.match(/\?(.*)/)?.[1]);
+/** Returns the znode that the view shows, or the root. */
+const viewedPath = () => (['tree', 'candidates'].includes(parts()[0]) ? `/${parts().slice(1).filter(Boolean).join('/')}` : '/');
 
 /** Renders the view's data. A view returns its previous element if nothing has changed. */
 function draw(its) {
@@ -65,7 +71,7 @@ function show() {
   const known = VIEWS[name] ? name : 'overview';
   clearTimeout(view?.timer);
   document.querySelectorAll('dialog[open]').forEach((one) => one.close());
-  view = VIEWS[known](rest);
+  view = VIEWS[known](rest, query());
   const its = view;
   document.querySelectorAll('nav a').forEach((tab) =>
     (tab.hash === `#/${known === 'playground' ? 'elections' : known}` ? tab.setAttribute('aria-current', 'page') : tab.removeAttribute('aria-current')));
@@ -76,6 +82,7 @@ function show() {
   }, LOADING_DELAY_MILLIS);
   load(its);
   watch();
+  verify(viewedPath());
 }
 
 // --- Header and alert banner ----- ------------------------------------------------------------------------------------
@@ -109,16 +116,7 @@ async function watch() {
   watching = setTimeout(watch, document.hidden ? 60000 : 5000);
 }
 
-$('#user').addEventListener('click', () => {
-  const [user, password] = [h('input.filter', { placeholder: 'User', 'aria-label': 'User', autocomplete: 'off' }),
-    h('input.filter', { type: 'password', placeholder: 'Password', 'aria-label': 'Password', autocomplete: 'off' })];
-  question('Sign in to the ensemble', [h('p.hint', 'Same as addauth digest. The password is kept only in this tab.'),
-    user, password], 'Sign in', () => {
-    signIn(user.value, password.value);
-    $('#user').textContent = visible(user.value) || 'Sign in';
-    load(view);
-  });
-});
+$('#user').addEventListener('click', () => openAccount(viewedPath(), () => load(view)));
 
 // --- Search and keyboard shortcuts------------------------------------------------------------------------------------
 

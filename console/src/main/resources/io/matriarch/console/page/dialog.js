@@ -1,5 +1,7 @@
 // Confirmation dialogs and the read-only lock, which the user can lift for ten minutes in one tab.
 import { $, h } from './dom.js';
+import { notice } from './icons.js';
+import { outcomeTitle, sentence } from './text.js';
 
 const MINUTES = 10;
 let timer = 0;
@@ -12,6 +14,43 @@ export function question(title, body, yes, run) {
     h('p', h('button.do', yes), no)));
   if (!dialog.open) dialog.showModal();
 }
+
+/**
+ * Shows a form that stays open, with all that the user typed, until `run` succeeds. `run` may return a function that shows the next dialog.
+ * If it throws, the form shows what `explain` returns for the error.
+ */
+export function form(title, body, yes, run, explain) {
+  const dialog = $('#ask');
+  const [button, alert] = [h('button.do', yes), h('div', { role: 'alert' })];
+  const no = h('button', { type: 'button', click: () => dialog.close() }, 'Cancel');
+  const open = () => {
+    if (!element.isConnected) dialog.replaceChildren(element);
+    if (!dialog.open) dialog.showModal();
+  };
+  async function submit(event) {
+    event.preventDefault();
+    button.disabled = true;
+    no.textContent = 'Close'; // a request in flight cannot be canceled
+    alert.replaceChildren();
+    try {
+      const next = await run();
+      if (element.isConnected) dialog.close();
+      next?.();
+    } catch (error) {
+      alert.replaceChildren(explain(error));
+      open();
+    }
+    button.disabled = false;
+  }
+  const element = h('form', { submit }, h('h2', title), h('div', body), alert, h('p', button, no));
+  open();
+}
+
+const explainWrite = ({ outcome, message }) => notice(outcome === 'not_done' ? 'warn' : 'bad', [h('b', outcomeTitle(outcome)), ' ',
+  sentence(message), outcome === 'unknown' && ' The change may have been applied. Check before you retry.']);
+
+/** Shows a form for a write. A failure is reported with its outcome. */
+export const writeForm = (title, body, yes, run) => form(title, body, yes, run, explainWrite);
 
 /** Shows a message that needs no decision. */
 export function inform(title, body) {

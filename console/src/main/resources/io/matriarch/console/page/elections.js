@@ -2,6 +2,7 @@
 import { ask } from './api.js';
 import { address, cross, h, item, link, path, picture, s, table, textWidth } from './dom.js';
 import { warnings } from './icons.js';
+import { electionLinkId, electionOfLink } from './text.js';
 import { answer, clock, date, figure, millis, moment } from './words.js';
 
 // Each phase's label, relative width in the drawing, and tooltip.
@@ -143,6 +144,9 @@ function drawElection(e, layout) {
   ];
 }
 
+/** Returns the view of an election. A simulation never continues, so its ids are stable. */
+const viewOf = (base, one) => `${base}/${base === 'elections' ? electionLinkId(one) : one.id}`;
+
 let seconds = 12; // playback duration of a whole election
 
 /** Builds the timeline and its playback controls. `start` is the initial position, or null for the end. */
@@ -203,7 +207,7 @@ function board(e, start, base) {
   }
   slider.addEventListener('input', () => seek(along(scale, left + (slider.value / 1000) * (width - left), 1, 0)));
   slider.addEventListener('change', () =>
-    history.replaceState(null, '', address(`${base}/${e.id}/${Math.round(now * 10) / 10}`)));
+    history.replaceState(null, '', address(`${viewOf(base, e)}/${Math.round(now * 10) / 10}`)));
   play(true);
 
   const legend = h('p.phases', { hidden: true }, e.labels.map(([name, took], i) => h('span', h('b', letter(i)), ` ${name} ${took}`)));
@@ -224,10 +228,10 @@ function board(e, start, base) {
 }
 
 const past = (list, chosen, base) => h('ul.past', list.slice(0, 200).map((one) => h('li',
-  item(`${base}/${one.id}`, one.id === chosen.id, h('span', base !== 'elections' ? `+${figure(one.atMicros / 1e6, 1)} s` : Date.now() - one.atMicros / 1000 > 864e5
+  item(viewOf(base, one), one.id === chosen.id, h('span', base !== 'elections' ? `+${figure(one.atMicros / 1e6, 1)} s` : Date.now() - one.atMicros / 1000 > 864e5
     ? date(one.atMicros / 1000) : clock(one.atMicros / 1000)),
-  h('b', `${one.before ?? '–'} → ${one.leader ?? '?'}`), h('span', one.how),
-  one.tookMicros == null ? 'in progress' : millis(one.tookMicros / 1000)))));
+  h('b', `${one.before ?? '–'} → ${(one.epoch != null && one.leader) || '?'}`), h('span', one.how),
+  one.epoch == null ? 'in progress' : millis(one.tookMicros && one.tookMicros / 1000)))));
 
 const why = (e) => table('why', ['Server', 'Epoch', 'Last zxid', 'Outcome'],
   e.compared.map((one) => [{}, one.server, one.epoch, one.zxid, one.outcome]));
@@ -237,7 +241,7 @@ export function show(data, list, start, base = 'elections') {
   const e = prepare(data);
   const { board: drawing, story, speed, keys, position } = board(e, start, base);
   const at = list.findIndex((one) => one.id === e.id);
-  const turn = (i, text) => list[i] && link(`${base}/${list[i].id}`, text);
+  const turn = (i, text) => list[i] && link(viewOf(base, list[i]), text);
   const [earlier, later] = [turn(at + 1, '← Earlier'), turn(at - 1, 'Later →')];
   const view = h('div.elections', { key: {} }, answer(e.say, e.means, e.goesOn ? 'bad' : null),
     h('p.when', h('span', base === 'elections' ? `${moment(e.atMicros / 1000)} UTC` : `after ${figure(e.atMicros / 1e6, 1)} s`), h('span', e.epoch == null ? 'no epoch yet' : `epoch ${e.epoch}`),
@@ -246,7 +250,7 @@ export function show(data, list, start, base = 'elections') {
     h('div.columns',
       h('section', h('h2', 'Elections'), past(list, e, base),
         base === 'elections' && HAS_PLAYGROUND && h('p.waited', link('playground', 'Simulate elections in the playground'))),
-      h('section', h('h2', e.leader == null ? 'Participants' : `Why server ${e.leader} won`), why(e),
+      h('section', h('h2', e.leader == null || e.goesOn ? 'Participants' : `Why server ${e.leader} won`), why(e),
         h('p.waited', `Waited: ${e.waited}`)),
       h('section', h('h2', 'Events'), story)));
   return Object.assign(view, { position,
@@ -259,7 +263,7 @@ export default ([id, start]) => {
     every: 1000,
     async load() {
       const { elections, omissions } = await ask('elections');
-      const chosen = id ?? elections[0]?.id;
+      const chosen = electionOfLink(elections, id);
       return { elections, omissions, election: chosen == null ? null : await ask(`elections/${chosen}`) };
     },
     draw({ elections, omissions, election }) {

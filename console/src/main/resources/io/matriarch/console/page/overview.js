@@ -4,7 +4,7 @@ import { commitLine } from './build.js';
 import { h, link, path, picture, s, table } from './dom.js';
 import { warnings } from './icons.js';
 import { leadLine, legend, periodLine, withUnknown } from './lead.js';
-import { chartDigits } from './text.js';
+import { chartDigits, electionLinkId } from './text.js';
 import { answer, capital, day, figure, health, millis, moment, roleIcon, roleName, roleOf, since } from './words.js';
 
 const SHOWN = 12; // elections in the leader timeline
@@ -68,7 +68,8 @@ function facts({ lastElection: last, ifLeaderDied: next, leader, tree, servers }
     tree && [h('dt', 'Tree size'), h('dd', tree.summary)],
     last && [h('dt', 'Last election'), h('dd', `${since(last.atMicros / 1000)} ago. `,
       last.before != null && `Server ${last.before} ${ends[last.how] ?? last.how}, and `,
-      link(`elections/${last.id}`, (last.before == null ? capital : String)(last.leader == null ? 'an election is in progress'
+      link(`elections/${electionLinkId(last)}`, (last.before == null ? capital : String)(last.epoch == null
+        ? 'an election is in progress'
         : `server ${last.leader} became the leader${last.tookMicros == null ? '' : ` ${millis(last.tookMicros / 1000)} later`}`)), '.')],
     next && [h('dt', 'Next leader'), h('dd', next.canLead
       ? `If server ${leader} failed now, server ${next.leader} would take over${after}.`

@@ -6,7 +6,7 @@ import { answer, figure, millis, plural } from './words.js';
 
 const PAUSE = 4000; // simulated milliseconds between consecutive actions
 const WORDS = { kill: 'is killed', start: 'starts', pause: 'pauses for 3 s', cut: 'is isolated' };
-let chosen = '1';
+let chosen = '1'; // the selected server, which survives navigation
 
 const say = (one) => {
   const [what, server, time] = one.split('-');
@@ -30,6 +30,7 @@ function writing({ acknowledged, gapMillis, gapFromMillis, per100Millis }, clien
 
 export default ([ensemble = '5', seed = '1', happenings = '-', election, start]) => {
   const [servers, clients = '0'] = ensemble.split('-');
+  if (Number(chosen) > Number(servers)) chosen = '1';
   const all = happenings === '-' ? [] : happenings.split(',');
   const go = (who, number, list) => { location.hash = address(`playground/${who}/${number}/${list.join(',') || '-'}`); };
   const add = (what) => go(ensemble, seed, [...all, `${what}-${chosen}-${Number(all.at(-1)?.split('-')[2] ?? 0) + PAUSE}`]);
@@ -38,9 +39,8 @@ export default ([ensemble = '5', seed = '1', happenings = '-', election, start])
   return {
     every: 3600e3, // the simulation is deterministic, so there is no need to poll
     load: () => ask('playground', { servers, clients, seed, happenings: all.join(','), election }),
-    draw({ elections, election: one, complete, writes, reachedMillis }) {
+    draw({ elections, election: one, complete, writes, reachedMillis, leader, down }) {
       const base = `playground/${ensemble}/${seed}/${happenings}`;
-      const leader = elections[0]?.leader;
       const tools = h('div.tools.play',
         h('select', { 'aria-label': 'Servers', change: ({ target }) => go(`${target.value}-${clients}`, seed, []) },
           [3, 5, 7, 9].map((count) => option(count, `${count} servers`, String(count) === servers))),
@@ -49,12 +49,14 @@ export default ([ensemble = '5', seed = '1', happenings = '-', election, start])
         h('button', { click: () => go(ensemble, Number(seed) + 1, all) }, 'Next seed'),
         h('select', { 'aria-label': 'Server', change: ({ target }) => { chosen = target.value; } },
           Array.from({ length: Number(servers) }, (_, i) =>
-            option(i + 1, `Simulated server ${i + 1}${i + 1 === leader ? ' (leader)' : ''}`, String(i + 1) === chosen))),
+            option(i + 1, `Simulated server ${i + 1}${i + 1 === leader ? ' (leader)' : down.includes(i + 1) ? ' (killed)' : ''}`,
+              String(i + 1) === chosen))),
         ['kill', 'start', 'pause', 'cut'].map((what) =>
           h('button', { click: () => add(what) }, { kill: 'Kill', start: 'Start', pause: 'Pause', cut: 'Isolate' }[what])),
         h('button', { click: () => add('heal') }, 'Heal the network'),
         all.length > 0 && h('button', { click: () => go(ensemble, seed, all.slice(0, -1)) }, 'Undo'));
       const course = h('p.when', h('span', all.length ? all.map(say).join(', ') : 'No faults injected.'),
+        h('b', leader ? `At the end, server ${leader} is the leader.` : 'At the end, there is no leader.'),
         h('span', complete ? '' : 'The simulation reached its limit and was stopped.'));
       shown = one ? show(one, elections, start && Number(start), base) : answer('No leader was elected.', '');
       return Object.assign(h('div', { key: {} }, notice(), tools, course,

@@ -3,24 +3,20 @@ import { ask } from './api.js';
 import { change, inform, question } from './dialog.js';
 import { h } from './dom.js';
 import { notice } from './icons.js';
-import { shorten } from './text.js';
+import { outcomeTitle, sentence, shorten } from './text.js';
 import { capital } from './words.js';
 
 const RESTS = [[1000, '1 second'], [300000, '5 minutes'], [1800000, '30 minutes'], [7200000, '2 hours'], [86400000, '1 day']];
 const select = (options) => h('select', options.map(([value, text]) => h('option', { value }, text)));
 
-/** Without a response from the console itself, the request may still have reached the leader. */
-const failure = ({ status, code }) => (code === 'OTHER_LEADER' ? 'Another candidate leads.'
-  : code === 'UNKNOWN' || status === 0 || (status >= 500 && code === 'REFUSED') ? 'The outcome is unknown.' : 'Nothing was changed.');
-
 async function send(action, parameters, done) {
   await new Promise((closed) => { setTimeout(closed); }); // the confirmation closes after its handler
   inform('Waiting for the leader…', h('p', 'This can take 30 seconds. Closing this dialog does not cancel the request.'));
   try {
-    const { outcome, message, warnings } = await ask(`leader/${action}`, parameters, { method: 'POST' });
-    inform(outcome === 'done' ? 'Done.' : 'Accepted, but not finished.', [h('p', message), warnings.map((text) => notice('warn', text))]);
+    const { generalOutcome, message, warnings } = await ask(`leader/${action}`, parameters, { method: 'POST' });
+    inform(outcomeTitle(generalOutcome), [h('p', message), warnings.map((text) => notice('warn', text))]);
   } catch (refusal) {
-    inform(failure(refusal), h('p', capital(refusal.message).replace(/\.?$/, '.')));
+    inform(outcomeTitle(refusal.outcome), h('p', sentence(refusal.message)));
   }
   done();
 }

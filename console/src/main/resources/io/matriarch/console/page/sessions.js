@@ -1,10 +1,10 @@
 // The Sessions view: connected clients and the ephemeral znodes they own.
 import { ask } from './api.js';
-import { change, question } from './dialog.js';
+import { change, inform, writeForm } from './dialog.js';
 import { address, h, item, table, znodeLink } from './dom.js';
 import { icon, notice, warnings } from './icons.js';
-import { shorten, withoutWhitelistAdvice } from './text.js';
-import { answer, capital, figure, plural, since, whitelistAdvice } from './words.js';
+import { outcomeTitle, shorten, withoutWhitelistAdvice } from './text.js';
+import { answer, figure, plural, since, whitelistAdvice } from './words.js';
 
 const MOST = 4; // ephemeral znodes listed per session
 
@@ -26,17 +26,19 @@ function owned({ ephemerals, positions, ephemeralCount, hiddenEphemerals: hidden
 }
 
 /** Returns the headline for the clients that match `text`. */
-function headline({ sessions, total, consoleSessions, matching, omissions }, text) {
+function headline({ sessions, total, consoleSessions, matching, omissions, owner }, text) {
   const isPath = text.startsWith('/');
-  const holder = isPath && sessions.find((one) => one.ephemerals.some((path, i) => path.startsWith(text) && !one.positions[i]));
   const [busiest, clients] = [sessions[0], total - consoleSessions]; // the console's own sessions come last
   const [wanted, isPartial] = [shorten(text, 80), omissions.length > 0];
-  if (holder) {
-    return answer(`${holder.client} holds ${wanted}.`, matching > 1 ? `${plural(matching - 1, 'client')} waiting.`
-      : isPartial ? '' : 'No clients are waiting.');
+  if (owner) {
+    return owner.waiting == null ? answer(`${owner.client} owns ${wanted}.`, '') : answer(`${owner.client} holds ${wanted}.`,
+      owner.waiting ? `${plural(owner.waiting, 'client')} waiting.` : isPartial ? '' : 'No clients are waiting.');
+  } else if (isPath) {
+    return answer(`No owner found for ${wanted}.`, matching
+      ? `Showing ${plural(matching, 'client')} with other znodes that match this text.`
+      : 'Only znodes that you may read were searched.');
   } else if (text) {
-    return matching ? answer(`${plural(matching, 'client')} of ${figure(total)}.`, '')
-      : answer(`No client found for ${wanted}.`, isPath ? 'Only znodes that you may read were searched.' : '');
+    return answer(matching ? `${plural(matching, 'client')} of ${figure(total)}.` : `No client found for ${wanted}.`, '');
   }
   return answer(`${plural(clients, 'client')} ${isPartial ? 'found' : `${clients === 1 ? 'is' : 'are'} connected`}`
     + (consoleSessions ? ', besides this console.' : '.'),
@@ -46,12 +48,14 @@ function headline({ sessions, total, consoleSessions, matching, omissions }, tex
 
 /** Asks for confirmation, lists the session's ephemeral znodes, and closes the session. */
 function end(one, done) {
-  question(`Close the session of ${one.client}?`, [
+  writeForm(`Close the session of ${one.client}?`, [
     h('p.hint', `The client must open a new session. ${one.ephemeralCount
       ? `This deletes ${plural(one.ephemeralCount, 'ephemeral znode')}:` : 'The session owns no ephemeral znodes.'}`),
     one.ephemeralCount > 0 && paths(one.ephemerals, one.hiddenEphemerals)], 'Close the session',
-  () => ask('sessions', { session: one.session }, { method: 'DELETE' }).then(done, ({ message }) =>
-    question('The session was not closed.', h('p', `${capital(message)}.`), 'Close', () => {})));
+  async () => {
+    const { outcome } = await ask('sessions', { session: one.session }, { method: 'DELETE' }).finally(done);
+    return outcome === 'done' ? null : () => inform(outcomeTitle(outcome), h('p', 'The server did not confirm the close.'));
+  });
 }
 
 /** Renders one session's ephemeral znodes and watches. */
@@ -64,6 +68,7 @@ const details = (one, mayEnd, reload) => h('div.all',
 
 export default (parts) => {
   let text = parts.join('/');
+  const key = {}; // a reused field would keep the text that was typed at another URL
   return {
     every: 3000,
     load: () => ask('sessions', { find: text, ...(text.startsWith('0x') ? { watches: true } : { ephemerals: MOST }) }),
@@ -78,8 +83,9 @@ export default (parts) => {
         history.replaceState(null, '', address(`sessions/${text}`));
         reload();
       };
+      const chosen = sessions.find((one) => one.session === text);
       return h('div.all', headline(data, text), warnings(omissions),
-        h('input.filter', { type: 'search', 'data-find': '', value: text, input, 'aria-label': 'Find clients',
+        h('input.filter', { key, type: 'search', 'data-find': '', value: text, input, 'aria-label': 'Find clients',
           placeholder: 'Client address, session id or path' }),
         h('div.board', table('sessions', ['Client', 'Session', 'Server', 'Ephemeral znodes', '#Requests/s',
           '#Latency (ms)|Average', '#Timeout (s)', '#Connected for'], sessions.map((one) => [
@@ -88,7 +94,7 @@ export default (parts) => {
           h('code', one.session), one.server, owned(one),
           figure(one.requestsPerSecond), figure(one.latencyMillis), figure(one.timeoutMillis / 1000),
           one.establishedMillis > 0 ? since(one.establishedMillis) : '–']))),
-        sessions.length === 1 && sessions[0].session === text && details(sessions[0], mayEnd, reload),
+        chosen && details(chosen, mayEnd, reload),
         matching > sessions.length && h('p.waited', `Showing the first ${figure(sessions.length)} of ${figure(matching)}.`));
     },
   };

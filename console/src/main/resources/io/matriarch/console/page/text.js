@@ -34,3 +34,21 @@ export function shorten(text, limit) {
   const tail = Math.floor(limit / 2);
   return all.length <= limit ? text : `${all.slice(0, limit - tail - 1).join('')}…${all.slice(-tail).join('')}`;
 }
+
+const OUTCOMES = { done: 'Done.', not_done: 'Nothing was changed.', partly_done: 'Partly done.', unknown: 'The outcome is unknown.' };
+
+/** Returns the headline for the outcome of a write. */
+export const outcomeTitle = (/** @type {string} */ outcome) => OUTCOMES[outcome] ?? OUTCOMES.unknown;
+
+/** Turns a message of the API into a sentence. */
+export const sentence = (/** @type {string} */ text) => text.slice(0, 1).toUpperCase() + text.slice(1).trimEnd().replace(/\.?$/, '.');
+
+/** Returns the id of a server election in a URL. An election in progress has no epoch yet, so its start identifies it. */
+export const electionLinkId = ({ id, atMicros }) => (id === 'now' ? `since-${atMicros}` : id);
+
+/** Returns the API's id of the election that a URL names. `elections` is newest first. */
+export function electionOfLink(elections, id = 'now') {
+  const start = id.match(/^since-(\d+)$/)?.[1];
+  if (!start) return id === 'now' ? elections[0]?.id : id;
+  return elections.findLast((one) => one.id === 'now' || one.atMicros + (one.tookMicros ?? 0) > Number(start))?.id ?? id;
+}

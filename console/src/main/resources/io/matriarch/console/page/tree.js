@@ -1,7 +1,7 @@
 // The Tree view: znodes with their data, stat and ACL.
-import { ask } from './api.js';
+import { ask, user } from './api.js';
 import { changes } from './changes.js';
-import { brief, fitted, h, item, link } from './dom.js';
+import { address, brief, fitted, h, item, link } from './dom.js';
 import { history } from './history.js';
 import { icon, notice } from './icons.js';
 import { indentJson } from './json.js';
@@ -11,10 +11,11 @@ import { answer, capital, figure, moment, permissions, plural, since } from './w
 const PAGE = 100;
 const MAX_PARTS = 20000; // of highlighted JSON; more elements would slow the page down
 const MAX_HEX_BYTES = 65536;
+const MAX_OPEN = 40; // expanded znodes; each poll lists all of them
 const MOST = 1000; // children per response; the user must filter to see others
 
-/** View state that survives navigation. */
-const kept = { open: new Set(['/']), limits: new Map(), find: '', format: null, hasHistory: null };
+/** View state that survives navigation. `open` has the expanded znodes, least recently used first. */
+const kept = { open: new Set(['/']), limits: new Map(), format: null, hasHistory: null };
 
 /** Decodes a znode's data from either encoding. */
 const bytes = ({ data, encoding }) =>
@@ -39,13 +40,23 @@ const FORMATS = {
 const parent = (path) => path.slice(0, path.lastIndexOf('/')) || '/';
 const ancestors = (path) => (path === '/' ? ['/'] : [...ancestors(parent(path)), path]);
 
+/** Expands `path` and its ancestors, and collapses the least recently used znodes beyond the limit, children first. */
+function expand(path) {
+  const line = ancestors(path);
+  for (const one of line.toReversed()) {
+    kept.open.delete(one);
+    kept.open.add(one);
+  }
+  [...kept.open].slice(0, -Math.max(MAX_OPEN, line.length)).forEach((one) => kept.open.delete(one));
+}
+
 /** Builds the left pane: the children of all expanded znodes, or the selected znode's children that match the filter. */
 function branches(pages, path, depth, chosen, redraw, reload) {
   const page = pages.get(path);
   if (!page) return [];
   const toggle = (event, name) => {
     event.preventDefault();
-    if (!kept.open.delete(name)) kept.open.add(name);
+    if (!kept.open.delete(name)) expand(name);
     reload();
   };
   const more = () => {
@@ -80,7 +91,8 @@ function content(path, node, redraw, reload) {
   const title = path === '/' ? '/' : names.map((name, i) => ['/', link(`tree/${names.slice(0, i + 1).join('/')}`, brief(name, 48))]);
   if (node instanceof Error) {
     return h('section.node', answer(title, ''), node.status === 403
-      ? notice('locked', 'The ACL does not allow you to read this znode. Sign in to use other credentials.')
+      ? notice('locked', `The ACL does not allow you to read this znode. ${user()
+        ? 'Your password may be wrong.' : 'Sign in to use other credentials.'}`)
       : notice('warn', `${capital(shorten(node.message, 200))}.`), past);
   }
   const formatted = Object.fromEntries(Object.entries(FORMATS).map(([name, format]) => [name, format(node)]));
@@ -93,39 +105,45 @@ function content(path, node, redraw, reload) {
     h('pre', { tabindex: 0 }, parts.map((part, i) => (i % 2 ? h('i', part) : part || (node.size ? '' : 'No data')))), past);
 }
 
-export default (parts) => {
+export default (parts, query) => {
   const path = `/${parts.filter(Boolean).join('/')}`;
-  ancestors(path).forEach((one) => kept.open.add(one));
+  const key = {}; // a reused field would keep the text that was typed at another URL
+  let filter = query.get('find') ?? '';
+  expand(path);
   return {
     every: 2000,
     async load() {
       const node = ask('znode', { path }).catch((refusal) => refusal);
       kept.hasHistory ??= await ask('overview').then((overview) => overview.history, () => null);
-      const open = kept.find ? [path] : [...kept.open].sort((a, b) => a.length - b.length).slice(0, 40);
+      const open = filter ? [path] : [...kept.open].filter((one) => ancestors(one).every((above) => kept.open.has(above)));
       const pages = await Promise.all(open.map((one) => ask('znodes',
-        { path: one, limit: kept.limits.get(one) ?? PAGE, find: kept.find }).then((page) => [one, page], () => null)));
+        { path: one, limit: kept.limits.get(one) ?? PAGE, find: filter }).then((page) => [one, page], () => null)));
+      // A visited leaf must not take the place of an expanded znode.
+      pages.filter((one) => one?.[1].total === 0 && one[0] !== path && one[0] !== '/').forEach(([leaf]) => kept.open.delete(leaf));
       const found = await node;
       if (found.status === 0 || found.status === 503) throw found;
       return { node: found, pages: new Map(pages.filter(Boolean)) };
     },
     draw({ node, pages }, redraw, reload) {
       const find = ({ target }) => {
-        kept.find = target.value;
+        filter = target.value;
+        window.history.replaceState(null, '', address(`tree${path}`) + (filter && `?${new URLSearchParams({ find: filter })}`));
         reload();
       };
       const fold = (isOpen) => {
         const here = document.activeElement?.getAttribute('href')?.split('/').slice(2).map(decodeURIComponent).join('/');
-        if (here) kept.open[isOpen ? 'add' : 'delete'](`/${here}`);
+        if (here && isOpen) expand(`/${here}`);
+        else if (here) kept.open.delete(`/${here}`);
         reload();
       };
-      const from = kept.find ? path : '/';
+      const from = filter ? path : '/';
       this.keys = { ArrowLeft: () => fold(false), ArrowRight: () => fold(true) };
       return h('div.split',
-        h('section', h('input.filter', { type: 'search', 'data-find': '', placeholder: `Filter children of ${path}`,
-          'aria-label': `Filter children of ${path}`, value: kept.find, input: find }),
+        h('section', h('input.filter', { key, type: 'search', 'data-find': '', placeholder: `Filter children of ${path}`,
+          'aria-label': `Filter children of ${path}`, value: filter, input: find }),
         h('ul.tree', branches(pages, from, 0, path, redraw, reload),
           !pages.get(from)?.znodes.length && h('li', h('small', !pages.has(from) ? 'The children cannot be listed.'
-            : kept.find ? 'No matching znodes.' : 'The tree is empty.')))),
+            : filter ? 'No matching znodes.' : 'The tree is empty.')))),
         content(path, node, redraw, reload),
         !(node instanceof Error) && h('dl.stat', Object.entries(facts(node)).map(([name, value]) => [h('dt', name), h('dd', value)])));
     },
