@@ -11,10 +11,9 @@
 // Exit code 1 if the page reports an error, overflows its window, has overlapping labels in a drawing, renders user data as HTML,
 // or lets user data reverse the text around it.
 // Needs Node.js 26, and chromium on the PATH.
-import { spawn } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { openBrowser } from './browser.mjs';
 import { chartProblems } from './charts.mjs';
 import { layoutProblems } from './layout.mjs';
 
@@ -26,67 +25,37 @@ const WAIT_MILLIS = 2500;
 const POLL_MILLIS = 250;
 
 mkdirSync(pictures, { recursive: true });
-const profile = mkdtempSync(join(tmpdir(), 'console-'));
-const chromium = spawn('chromium', ['--headless', '--disable-gpu', '--disable-quic', '--no-first-run',
-  '--disable-background-networking', '--disable-component-update', '--disable-sync', '--remote-debugging-port=0',
-  `--user-data-dir=${profile}`, ...(process.getuid?.() === 0 ? ['--no-sandbox'] : []),
-  // The trial uses a self-signed certificate.
-  ...(base.startsWith('https://127.0.0.1:') ? ['--ignore-certificate-errors'] : []), 'about:blank'],
-{ stdio: ['ignore', 'ignore', 'pipe'] });
-const address = await new Promise((found) => {
-  let said = '';
-  chromium.stderr.on('data', (text) => {
-    said += text;
-    const url = said.match(/ws:\/\/\S+/);
-    if (url) found(url[0]);
-  });
-});
-
-const socket = new WebSocket(address);
-await new Promise((opened) => { socket.onopen = opened; });
-const answers = new Map();
 let complaints = [];
 let dayPassed = () => {};
-socket.onmessage = ({ data }) => {
-  const { id, result, error, method, params } = JSON.parse(data);
-  if (id) answers.get(id)(result ?? error);
-  else if (method === 'Emulation.virtualTimeBudgetExpired') dayPassed();
+const { ask, evaluate, close } = await openBrowser(base, (method, params) => {
+  if (method === 'Emulation.virtualTimeBudgetExpired') dayPassed();
   else if (method === 'Runtime.exceptionThrown') complaints.push(params.exceptionDetails.exception?.description);
   else if (method === 'Log.entryAdded' && params.entry.level === 'error') complaints.push(params.entry.text);
-};
-let count = 0;
-const ask = (method, params = {}, sessionId = undefined) => new Promise((answered) => {
-  answers.set(++count, answered);
-  socket.send(JSON.stringify({ id: count, method, params, sessionId }));
 });
-
-const { targetId } = await ask('Target.createTarget', { url: 'about:blank' });
-const { sessionId: tab } = await ask('Target.attachToTarget', { targetId, flatten: true });
-for (const domain of ['Page', 'Runtime', 'Log']) await ask(`${domain}.enable`, {}, tab);
 if (PASSWORD) {
   const Authorization = `Basic ${Buffer.from(`trial:${PASSWORD}`).toString('base64')}`;
-  await ask('Network.enable', {}, tab);
-  await ask('Network.setExtraHTTPHeaders', { headers: { Authorization } }, tab);
+  await ask('Network.enable');
+  await ask('Network.setExtraHTTPHeaders', { headers: { Authorization } });
 }
 const heap = async () => {
-  await ask('HeapProfiler.collectGarbage', {}, tab);
-  return Math.round((await ask('Runtime.getHeapUsage', {}, tab)).usedSize / 1024);
+  await ask('HeapProfiler.collectGarbage');
+  return Math.round((await ask('Runtime.getHeapUsage')).usedSize / 1024);
 };
 if (HOURS) {
   const { identifier } = await ask('Page.addScriptToEvaluateOnNewDocument',
-    { source: "Object.defineProperty(document, 'hidden', { get: () => true })" }, tab);
-  await ask('Page.navigate', { url: `${base}/#/overview` }, tab);
+    { source: "Object.defineProperty(document, 'hidden', { get: () => true })" });
+  await ask('Page.navigate', { url: `${base}/#/overview` });
   await new Promise((passed) => { setTimeout(passed, WAIT_MILLIS); });
   const before = await heap();
   const passed = new Promise((done) => { dayPassed = done; });
-  await ask('Emulation.setVirtualTimePolicy', { policy: 'pauseIfNetworkFetchesPending', budget: HOURS * 3600000 }, tab);
+  await ask('Emulation.setVirtualTimePolicy', { policy: 'pauseIfNetworkFetchesPending', budget: HOURS * 3600000 });
   await passed;
-  const { data } = await ask('Page.captureScreenshot', { format: 'png' }, tab);
+  const { data } = await ask('Page.captureScreenshot', { format: 'png' });
   writeFileSync(join(pictures, `after-${HOURS}-hours.png`), Buffer.from(data, 'base64'));
   console.log(`after ${HOURS} hours: the page holds ${await heap()} kB, ${before} before; ${complaints.join('; ') || 'ok'}`);
-  await ask('Emulation.setVirtualTimePolicy', { policy: 'advance' }, tab);
-  await ask('Page.removeScriptToEvaluateOnNewDocument', { identifier }, tab);
-  await ask('Page.navigate', { url: 'about:blank' }, tab);
+  await ask('Emulation.setVirtualTimePolicy', { policy: 'advance' });
+  await ask('Page.removeScriptToEvaluateOnNewDocument', { identifier });
+  await ask('Page.navigate', { url: 'about:blank' });
 }
 const LOADING = "!document.querySelector('#view h1') || !!document.querySelector('#view .loading')"
   + " || document.querySelector('#name').textContent === 'Matriarch' || !!document.querySelector('.picture:empty:not(td *)')";
@@ -96,7 +65,6 @@ const check = (width) => `JSON.stringify([...(${layoutProblems})(${width}),
   document.querySelector('#view img, #view script') && 'renders user data as HTML',
   /\\p{Bidi_Control}/u.test(document.title + document.body.innerText) && 'shows a bidirectional control character',
   (${LOADING}) && 'did not finish loading'].filter(Boolean))`;
-const evaluate = async (expression) => (await ask('Runtime.evaluate', { expression, returnByValue: true }, tab)).result?.value;
 
 /**
  * Waits for up to 30 s until `expression` is false in the page.
@@ -115,19 +83,19 @@ let failures = 0;
 for (const theme of ['light', 'dark']) {
   for (const [width, height] of BRIEF && theme === 'dark' ? [[390, 844]] : SIZES) {
     const size = { width, height, deviceScaleFactor: 1, mobile: width < 700 };
-    await ask('Emulation.setDeviceMetricsOverride', size, tab);
-    await ask('Emulation.setEmulatedMedia', { features: [{ name: 'prefers-color-scheme', value: theme }] }, tab);
+    await ask('Emulation.setDeviceMetricsOverride', size);
+    await ask('Emulation.setEmulatedMedia', { features: [{ name: 'prefers-color-scheme', value: theme }] });
     for (const [view, ...steps] of views.map((one) => one.split('='))) {
-      await ask('Page.navigate', { url: 'about:blank' }, tab); // otherwise the previous view would pass for the loaded one
+      await ask('Page.navigate', { url: 'about:blank' }); // otherwise the previous view would pass for the loaded one
       complaints = [];
-      await ask('Page.navigate', { url: `${base}/#/${view}` }, tab);
+      await ask('Page.navigate', { url: `${base}/#/${view}` });
       await waitWhile(LOADING);
       for (const step of steps.filter((one) => one[0] === '@')) {
         await evaluate(`${buttons(step.slice(1))}.forEach((one) => one.click())`);
         await waitWhile(`${buttons('Loading…')}.length > 0`);
       }
       const texts = steps.filter((one) => one[0] !== '@');
-      const { data } = await ask('Page.captureScreenshot', { format: 'png' }, tab);
+      const { data } = await ask('Page.captureScreenshot', { format: 'png' });
       const name = `${view.replaceAll('/', '-').slice(0, 80)}-${theme}-${width}`;
       writeFileSync(join(pictures, `${name}.png`), Buffer.from(data, 'base64'));
       const shown = await evaluate('document.body.innerText');
@@ -138,8 +106,5 @@ for (const theme of ['light', 'dark']) {
     }
   }
 }
-const closed = new Promise((done) => { chromium.on('exit', done); });
-await ask('Browser.close');
-await closed;
-rmSync(profile, { recursive: true, force: true, maxRetries: 5, retryDelay: 200 });
+await close();
 process.exit(failures ? 1 : 0);

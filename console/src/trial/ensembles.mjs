@@ -6,7 +6,8 @@
 // Trials: one, nine (its leader is killed while the page is open), apache (needs "mvn package -pl tooling/bench -am -DskipTests"), closed
 // (TLS and a password), many (50,000 children), day (a page that was open for 24 simulated hours), classic (one address of a
 // clientPort= ensemble, long names, then no quorum), names (ACLs and awkward names and data, on the admin port, then a server down),
-// partial (undiscoverable servers), playground, faults (compares the charts with the faults of faults.mjs), words (a short whitelist).
+// partial (undiscoverable servers), playground, faults (compares the charts with the faults of faults.mjs), words (a short whitelist),
+// actions (the writes, searches and links of actions.mjs).
 // MATRIARCH overrides the path of bin/matriarch. Exit code 1 if a trial fails.
 // All servers listen on loopback addresses and are stopped within 20 minutes.
 import { spawn } from 'node:child_process';
@@ -15,6 +16,7 @@ import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { runActions } from './actions.mjs';
 import { injectFaults } from './faults.mjs';
 
 const [pictures, ...wanted] = process.argv.slice(2);
@@ -27,7 +29,7 @@ const running = new Set();
 const sleep = (millis) => new Promise((passed) => { setTimeout(passed, millis); });
 
 function begin(command, args, env = {}) {
-  const child = spawn(command, args, { env: { ...process.env, ...env }, stdio: ['ignore', 'pipe', 'inherit'] });
+  const child = spawn(command, args, { env: { ...process.env, ...env }, stdio: ['pipe', 'pipe', 'inherit'] });
   running.add(child);
   child.on('exit', () => running.delete(child));
   return child;
@@ -226,6 +228,16 @@ const TRIALS = {
     const url = await open((await ensemble('playground', 1)).addresses, '--name', 'production');
     return walk('playground', url, { BRIEF: process.env.BRIEF ?? '' }, ['playground=Simulation=!production', 'playground/3-2/2/kill-3-4000',
       'playground/9/1/kill-9-4000', 'playground/5/3/pause-5-4000', 'playground/3/1/kill-3-4000,kill-2-8000']);
+  },
+  async actions() {
+    const two = await ensemble('actions', 2);
+    const client = (command, ...rest) => {
+      const child = begin(matriarch, [command, '--servers', two.addresses, ...rest], { MATRIARCH_BUILD: 'never' });
+      child.stdout.resume();
+      return child;
+    };
+    mkdirSync(join(pictures, 'actions'), { recursive: true });
+    return runActions(await open(two.addresses, '--allow-writes'), two, client, join(pictures, 'actions'));
   },
   day: async () => walk('day', await open((await ensemble('day', 3)).addresses), { HOURS: '24' }),
 };
