@@ -41,8 +41,8 @@ import tools.jackson.databind.node.ObjectNode;
             "The command compares each host's settings, JVM options, certificates and version with the directory, and"
                     + " prints its plan. It installs and starts what is missing. After a confirmation, it restarts the servers"
                     + " that differ, one at a time. A server that does not return gets its former state back. Hand edits on a"
-                    + " host are shown and kept. Repeat the command after an interruption. A change that is left out, such as an"
-                    + " unconfirmed restart, makes the exit code 1.%n",
+                    + " host are shown and kept. Repeat the command after an interruption. A change that is left out,"
+                    + " such as an unconfirmed restart, makes the exit code 1.%n",
             ProvisionCommand.EXIT_CODES
         },
         footerHeading = "%nExamples:%n",

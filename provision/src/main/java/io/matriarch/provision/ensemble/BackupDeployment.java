@@ -122,7 +122,8 @@ final class BackupDeployment {
             runner.omit(
                     Outcome.NOT_DONE,
                     "the backup on " + files.getFileName()
-                            + " lacks its new context, and may stop working. Correct the cause, and run 'matriarch deploy'.");
+                            + " lacks its new context, and may stop working."
+                            + " Correct the cause, and run 'matriarch deploy'.");
         }
     }
 }

@@ -116,7 +116,8 @@ public final class SshHostAccess implements HostAccess {
             if (process.exitValue() == SSH_FAILED) {
                 report(
                         host,
-                        "cannot log in, or the connection was lost. Use --ssh for another user or key, or --ssh none to copy the files yourself.");
+                        "cannot log in, or the connection was lost. Use --ssh for another user or key,"
+                                + " or --ssh none to copy the files yourself.");
             }
             return process.exitValue();
         } finally {
