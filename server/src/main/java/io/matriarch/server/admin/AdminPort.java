@@ -208,7 +208,7 @@ public final class AdminPort implements HttpHandler {
         }
         String name = request.path().substring(url.length() + 1);
         Command command = Commands.named(name);
-        boolean isClose = CloseSessionCommand.NAMES.contains(name);
+        boolean isClose = SessionCloseCommand.NAMES.contains(name);
         if (command == null && DatabaseCommands.named(name) == null && !ShedCommand.isNamed(name) && !isClose) {
             // Compat: errors have status 200, here and below.
             return done(json(200, Command.page(name, Map.of(Command.ERROR, "Unknown command: " + name))));
@@ -217,7 +217,7 @@ public final class AdminPort implements HttpHandler {
             return done(json(200, Command.notServing(name)));
         }
         if (isClose) {
-            return CloseSessionCommand.answer(request, running);
+            return SessionCloseCommand.answer(request, running);
         } else if (command == null) {
             return ShedCommand.isNamed(name)
                     ? ShedCommand.answer(name, request, running)
@@ -278,7 +278,7 @@ public final class AdminPort implements HttpHandler {
     }
 
     private String links() {
-        return Stream.of(Commands.names(), DatabaseCommands.NAMES, ShedCommand.NAMES, CloseSessionCommand.NAMES)
+        return Stream.of(Commands.names(), DatabaseCommands.NAMES, ShedCommand.NAMES, SessionCloseCommand.NAMES)
                 .flatMap(List::stream)
                 .sorted()
                 .map(name -> "<a href=\"" + settings.commandUrl() + "/" + name + "\">" + name + "</a>\n<br/>\n")

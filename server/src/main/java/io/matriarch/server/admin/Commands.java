@@ -68,7 +68,7 @@ final class Commands {
             Command.ofService("server_stats srvr", (server, request) -> ServerReports.statistics(server, null)),
             SessionHistoryCommand.COMMAND,
             SessionRecordCommand.COMMAND,
-            SessionsCommand.COMMAND,
+            SessionListCommand.COMMAND,
             Command.always(
                             "set_trace_mask stmk",
                             (server, request) -> setTraceMask(server, request.parameter("traceMask")))

@@ -288,9 +288,9 @@ final class ConsoleBackend implements PageServer {
                     if (!operator.controlsRoot(tree) || operator.whyNotCloseSession(tree) != null) {
                         return End.REFUSED;
                     }
-                    return CloseSessionCommand.begin(now, sessionId) ? End.BEGUN : End.UNKNOWN;
+                    return SessionCloseCommand.begin(now, sessionId) ? End.BEGUN : End.UNKNOWN;
                 })
                 .whenComplete((end, failure) ->
-                        CloseSessionCommand.audit(server, operator.role(), sessionId, end == End.BEGUN));
+                        SessionCloseCommand.audit(server, operator.role(), sessionId, end == End.BEGUN));
     }
 }

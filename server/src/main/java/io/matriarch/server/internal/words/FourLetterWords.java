@@ -34,7 +34,7 @@ public final class FourLetterWords {
     /** Deviation: a Matriarch command for {@code matriarch ensemble}. It is in the default whitelist. */
     static final String PEER = "peer";
 
-    /** Deviation: a Matriarch command for {@code matriarch ensemble top}. It reveals paths and sessions, so by default only to operators. */
+    /** Deviation: a Matriarch command for {@code matriarch ensemble top}. By default, only operators may send it. */
     public static final String BUSY = "busy";
 
     /** The words that an operator may send whatever the whitelist says. */

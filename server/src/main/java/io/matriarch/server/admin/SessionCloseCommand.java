@@ -12,21 +12,21 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Closes a client's session for an operator, through the command {@code close_session} or the console. The caller authenticates as for
- * {@link DatabaseCommands}. The response does not wait for the commit, which {@link SessionsCommand} confirms.
+ * {@link DatabaseCommands}. The response does not wait for the commit, which {@link SessionListCommand} confirms.
  */
-final class CloseSessionCommand {
+final class SessionCloseCommand {
     private static final String NAME = "close_session";
     static final List<String> NAMES = List.of(NAME);
 
-    private CloseSessionCommand() {}
+    private SessionCloseCommand() {}
 
     static CompletableFuture<HttpAnswer> answer(HttpRequest request, AskedServer server) {
         String text = request.parameter("id");
-        Long id = SessionsCommand.parseId(text);
+        Long id = SessionListCommand.parseId(text);
         return Command.ask(server, now -> {
             HttpAnswer refusal = refusal(request, now);
             if (id == null) {
-                return refusal != null ? refusal : DatabaseCommands.error(400, NAME, SessionsCommand.invalidId(text));
+                return refusal != null ? refusal : DatabaseCommands.error(400, NAME, SessionListCommand.invalidId(text));
             }
             boolean isBegun = refusal == null && begin(now, id);
             audit(server, Commands.roleOf(server, request), id, isBegun);
@@ -53,7 +53,7 @@ final class CloseSessionCommand {
 
     /** Starts to close a session for an authorized caller. Returns false if it does not exist. Event loop only. */
     static boolean begin(AskedServer.Now now, long sessionId) {
-        boolean exists = SessionsCommand.exists(now.inspection(), sessionId);
+        boolean exists = SessionListCommand.exists(now.inspection(), sessionId);
         if (exists) {
             now.endSession(sessionId);
         }

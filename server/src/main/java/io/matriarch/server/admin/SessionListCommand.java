@@ -26,11 +26,11 @@ import org.jspecify.annotations.Nullable;
  * The {@code sessions} command: the sessions of the ensemble with their numbers of ephemeral znodes, and the clients and watches of those
  * that are connected to this server. Its cost grows with the sessions, not with their znodes or watches.
  */
-final class SessionsCommand {
+final class SessionListCommand {
     static final Command COMMAND =
-            new Command(List.of("sessions"), true, SessionsCommand::answer, SessionsCommand::whyNot);
+            new Command(List.of("sessions"), true, SessionListCommand::answer, SessionListCommand::whyNot);
 
-    private SessionsCommand() {}
+    private SessionListCommand() {}
 
     private record Session(
             long id, int ephemerals, int watches, @Nullable ConnectionStatus connection, List<Id> identities) {}
