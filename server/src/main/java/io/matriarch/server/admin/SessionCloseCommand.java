@@ -26,7 +26,9 @@ final class SessionCloseCommand {
         return Command.ask(server, now -> {
             HttpAnswer refusal = refusal(request, now);
             if (id == null) {
-                return refusal != null ? refusal : DatabaseCommands.error(400, NAME, SessionListCommand.invalidId(text));
+                return refusal != null
+                        ? refusal
+                        : DatabaseCommands.error(400, NAME, SessionListCommand.invalidId(text));
             }
             boolean isBegun = refusal == null && begin(now, id);
             audit(server, Commands.roleOf(server, request), id, isBegun);
