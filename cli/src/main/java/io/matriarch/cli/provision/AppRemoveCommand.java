@@ -6,7 +6,6 @@ import io.matriarch.admin.report.Outcome;
 import io.matriarch.provision.directory.App;
 import io.matriarch.provision.ensemble.AppRevocation;
 import io.matriarch.provision.ensemble.PolicyAccess;
-import io.matriarch.wire.text.ShellWords;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -38,14 +37,14 @@ final class AppRemoveCommand extends DirectoryCommand.OnPolicy {
                 + String.join(", ", applied.enforcement().enforcing()) + ".");
         String root = result.app().path();
         if (root != null && result.hasData()) {
-            print(root + " keeps its data, and stays private. To delete it, run: matriarch shell deleteall "
-                    + ShellWords.quoted(root));
+            print(root + " keeps its data, and stays private. To delete it, run: "
+                    + access.shellCommand("deleteall", root));
         }
         if (!result.grantees().isEmpty()) {
             print("These names keep their grants in " + root + ": " + String.join(", ", result.grantees()) + ".");
         }
         if (result.app().role() == App.Kind.ADMIN) {
-            print(AppRevokeCommand.CHECK_POLICY);
+            print(AppRevokeCommand.checkPolicy(access));
         }
     }
 }

@@ -32,9 +32,6 @@ import picocli.CommandLine.Parameters;
             "  matriarch app revoke billing --older"
         })
 final class AppRevokeCommand extends DirectoryCommand.OnPolicy {
-    static final String CHECK_POLICY =
-            "An administrator can have changed the policy. Check it with: matriarch shell get /zookeeper/isolation";
-
     @Parameters(paramLabel = "NAME", description = "The application, administrator or monitor.")
     private String name = "";
 
@@ -67,8 +64,13 @@ final class AppRevokeCommand extends DirectoryCommand.OnPolicy {
                                         : " --role " + app.role().word()),
                         access));
         if (app.role() == App.Kind.ADMIN) {
-            print(CHECK_POLICY);
+            print(checkPolicy(access));
         }
+    }
+
+    static String checkPolicy(PolicyAccess access) {
+        return "An administrator can have changed the policy. Check it with: "
+                + access.shellCommand("get", "/zookeeper/isolation");
     }
 
     private void printConfirmed(String which, Enforcement after, PolicyAccess access) {

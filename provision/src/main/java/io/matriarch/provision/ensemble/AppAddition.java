@@ -74,7 +74,7 @@ public record AppAddition(
         boolean needsNew = isReplaced || (known != null && !wasKnown && !credentials.exists());
         List<IsolationRule> liveRules = access.read((draft, client) -> {
             if (known != null && known.custody() == Custody.REMOVED) {
-                requireNoData(known, client);
+                requireNoData(known, client, access);
             }
             return draft.rulesOf(name);
         });
@@ -124,15 +124,14 @@ public record AppAddition(
     }
 
     /** Another team may choose the name of a removed application, and must not get its data unasked. */
-    private void requireNoData(App removed, ZooKeeper client)
+    private void requireNoData(App removed, ZooKeeper client, PolicyAccess access)
             throws KeeperException, OperationException, InterruptedException {
         String root = removed.path();
         if (root != null && path == null && client.exists(root, false) != null) {
             throw new OperationException(
                     name + " was removed, and " + root + " still has its data. To hand that to the new"
                             + " application, add --path " + ShellWords.quoted(root)
-                            + ". To delete it, first run: matriarch shell deleteall "
-                            + ShellWords.quoted(root));
+                            + ". To delete it, first run: " + access.shellCommand("deleteall", root));
         }
     }
 

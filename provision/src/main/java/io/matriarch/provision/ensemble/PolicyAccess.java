@@ -13,6 +13,7 @@ import io.matriarch.admin.member.StepRunner;
 import io.matriarch.admin.report.Outcome;
 import io.matriarch.core.isolation.IsolationPolicy;
 import io.matriarch.provision.directory.EnsembleDirectory;
+import io.matriarch.wire.text.ShellWords;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -75,6 +76,11 @@ public final class PolicyAccess {
         return managed == null
                 ? context.isSecure()
                 : managed.inventory().blueprint().tls();
+    }
+
+    /** Formats a command of the shell. It names the context, because the default one may lead to another ensemble. */
+    public String shellCommand(String verb, String path) {
+        return ShellWords.line(List.of("matriarch", "shell", "--context", context.file(), verb, path));
     }
 
     StepRunner runner() {
