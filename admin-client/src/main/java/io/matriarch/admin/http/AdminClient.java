@@ -118,6 +118,11 @@ public final class AdminClient {
         return getAsCaller("session_record?from=" + Hex.of(from));
     }
 
+    /** Starts to download a file of {@code history_files}, or their list if {@code name} is null. */
+    HttpURLConnection openHistoryFile(@Nullable String name) throws IOException {
+        return authorized(open("history_files" + (name == null ? "" : "?name=" + name), network.timeoutMillis()));
+    }
+
     /** Runs a command with the caller's credentials. */
     Reply getAsCaller(String command) throws IOException {
         ProxySelector proxies = ProxySelector.getDefault();
@@ -311,7 +316,7 @@ public final class AdminClient {
         return reply(connection, MAX_REPLY_BYTES);
     }
 
-    private Reply reply(HttpURLConnection connection, int maxBytes) throws IOException {
+    Reply reply(HttpURLConnection connection, int maxBytes) throws IOException {
         // The read timeout alone restarts with each byte.
         TimeLimit limit = TimeLimit.after((long) connection.getConnectTimeout() + connection.getReadTimeout());
         try {

@@ -60,6 +60,7 @@ public final class AdminPort implements HttpHandler {
 
     /** The commands that appear in the audit log. */
     private static final Set<String> AUDITED = Set.of(
+            HistoryFilesCommand.NAME,
             "connection_stat_reset",
             "observer_connection_stat_reset",
             "restore",

@@ -35,11 +35,20 @@ import org.slf4j.LoggerFactory;
  * null.
  */
 final class DatabaseCommands {
-    static final List<String> NAMES = List.of("snapshot", "restore");
+    static final List<String> NAMES = List.of("snapshot", "restore", HistoryFilesCommand.NAME);
 
     private static final Logger LOG = LoggerFactory.getLogger(DatabaseCommands.class);
-    private static final Map<String, String> BY_ANY_NAME =
-            Map.of("snapshot", "snapshot", "snap", "snapshot", "restore", "restore", "rest", "restore");
+    private static final Map<String, String> BY_ANY_NAME = Map.of(
+            "snapshot",
+            "snapshot",
+            "snap",
+            "snapshot",
+            "restore",
+            "restore",
+            "rest",
+            "restore",
+            HistoryFilesCommand.NAME,
+            HistoryFilesCommand.NAME);
     private static final int MICROS_PER_MILLI = 1000;
 
     private final AdminSettings settings;
@@ -60,7 +69,7 @@ final class DatabaseCommands {
         backupMetrics = new BackupMetrics(metrics);
     }
 
-    /** Returns the primary name for {@code name}, or null if it is neither snapshot nor restore. */
+    /** Returns the primary name for {@code name}, or null if it is none of {@link #NAMES}. */
     static @Nullable String named(String name) {
         return BY_ANY_NAME.get(name);
     }
@@ -72,6 +81,9 @@ final class DatabaseCommands {
      */
     @SuppressWarnings("FutureReturnValueIgnored") // the caller waits for the inner future
     CompletableFuture<HttpAnswer> answer(String name, HttpRequest request, AskedServer server) {
+        if (name.equals(HistoryFilesCommand.NAME)) {
+            return HistoryFilesCommand.answer(request, server);
+        }
         return Command.ask(server, now -> {
                     AdminCaller caller = AdminCaller.at(now.config(), now, request);
                     HttpAnswer refusal = refusal(name, request, caller, now, tree -> whyNot(name, caller, tree));
