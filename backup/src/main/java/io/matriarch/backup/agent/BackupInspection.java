@@ -49,7 +49,11 @@ public final class BackupInspection {
         files = backup == null ? new RealFileSystem() : backup.view();
     }
 
-    /** Prints the restorable ranges. */
+    /**
+     * Prints the restorable ranges.
+     *
+     * @throws BackupException if the source lacks transactions that it is known to have had
+     */
     public void list() throws IOException {
         List<RestorableRange> ranges = archive.ranges();
         archive.unusableSnapshots().forEach(listener::warning);
@@ -69,6 +73,20 @@ public final class BackupInspection {
         listener.ranges(ranges, currentMillis);
         if (backup != null && backup.manifest().retainMillis() != BackupManifest.NO_RETENTION) {
             listener.retention(backup.manifest().retainMillis());
+        }
+        requireEnd(ranges.getLast());
+    }
+
+    /** A copy of a running backup can end early too. Its files do not show that, and it has lost the same transactions. */
+    private void requireEnd(RestorableRange newest) {
+        if (backup != null && backup.manifest().lastZxid().isAfter(newest.last())) {
+            throw new BackupException(source + " is incomplete: its manifest lists transactions up to "
+                    + backup.manifest().lastZxid()
+                    + ", but its files end at " + newest.last()
+                    + ". Only the states up to there can be restored. If it is a copy of a"
+                    + " running backup, copy it again, " + BackupManifest.FILE_NAME + " first.");
+        } else if (backup == null && newest.problem() != null && !archive.logs().isEmpty()) {
+            throw invalid("it ends at " + newest.last() + ": " + newest.problem());
         }
     }
 

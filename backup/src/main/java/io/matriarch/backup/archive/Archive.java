@@ -37,6 +37,7 @@ public final class Archive {
     private final EnsembleId ensemble;
     private @Nullable List<RestorableRange> ranges;
     private List<String> unusable = List.of();
+    private @Nullable String serverName;
 
     /** Receives transactions in zxid order. The tree must not be changed or retained. */
     @FunctionalInterface
@@ -108,6 +109,16 @@ public final class Archive {
                     dataDir + " contains no snapshot. Specify a complete backup, a server's dataDir or its zoo.cfg.");
         }
         return archive;
+    }
+
+    Archive ofServer(String name) {
+        serverName = name;
+        return this;
+    }
+
+    /** Whether the source is a {@link ServerHistory}, whose path means nothing to the operator. */
+    public boolean isDownloaded() {
+        return serverName != null;
     }
 
     /** Whether the source is a backup. A backup holds only committed transactions, whereas a server's log may end with proposals. */
@@ -471,9 +482,9 @@ public final class Archive {
         return isWanted[0];
     }
 
-    /** The path that the source was opened with. */
+    /** The path that the source was opened with, or the server that it is from. */
     @Override
     public String toString() {
-        return source.toString();
+        return serverName != null ? serverName : source.toString();
     }
 }

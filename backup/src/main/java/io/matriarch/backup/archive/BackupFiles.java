@@ -83,12 +83,7 @@ public final class BackupFiles {
         }
         // Without a marker, the oldest snapshot is still required.
         Zxid oldest = manifest.snapshots().get(0).zxid();
-        BackupFiles files = new BackupFiles(root, manifest, marked.isAfter(oldest) ? marked : oldest);
-        if (manifest.lastZxid().isAfter(files.reached)) {
-            files.notes.add("the files end at " + files.reached + ", but the manifest lists " + manifest.lastZxid()
-                    + "; this is normal in a copy that was made while the backup was running");
-        }
-        return files;
+        return new BackupFiles(root, manifest, marked.isAfter(oldest) ? marked : oldest);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.matriarch.backup.disk;
 
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.backup.archive.ArchiveException;
 import io.matriarch.backup.archive.SourceConfig;
 import io.matriarch.server.DirectoryLocks;
@@ -21,13 +22,15 @@ public final class DirectoryPurge {
     private final Path logDir;
     private final int retained;
 
-    /** The result of a purge. */
-    public enum Outcome {
-        DONE,
-        /** The purge is complete, but it has found a corrupt snapshot. */
-        CORRUPT_SNAPSHOT,
-        /** The server is replacing or truncating its history, so some files remain. */
-        STOPPED_EARLY
+    /**
+     * The result of a purge.
+     *
+     * @param isStoppedEarly whether files remain, because the server is replacing or truncating its history
+     */
+    public record Result(boolean isStoppedEarly, boolean hasCorruptSnapshot) {
+        public Outcome outcome() {
+            return isStoppedEarly || hasCorruptSnapshot ? Outcome.PARTLY_DONE : Outcome.DONE;
+        }
     }
 
     private DirectoryPurge(Path dataDir, Path logDir, int retained) {
@@ -64,7 +67,7 @@ public final class DirectoryPurge {
      *
      * @throws ServerStartException if a ZooKeeper server uses the directories, or they cannot be locked
      */
-    public Outcome run(boolean isDryRun, Consumer<Purge.Plan> output) throws IOException {
+    public Result run(boolean isDryRun, Consumer<Purge.Plan> output) throws IOException {
         if (isDryRun) {
             return purge(true, output);
         }
@@ -77,17 +80,16 @@ public final class DirectoryPurge {
         }
     }
 
-    private Outcome purge(boolean isDryRun, Consumer<Purge.Plan> output) throws IOException {
+    private Result purge(boolean isDryRun, Consumer<Purge.Plan> output) throws IOException {
         StorageOptions options = StorageOptions.in(dataDir.toString()).withLogDir(logDir.toString());
         Purge purge = new Purge(new RealFileSystem(), options, retained);
         Purge.Plan plan = purge.plan();
         output.accept(plan);
         if (!isDryRun) {
             purge.perform(plan);
-            if (plan.removable().stream().map(Path::of).anyMatch(Files::exists)) {
-                return Outcome.STOPPED_EARLY;
-            }
         }
-        return plan.broken().isEmpty() ? Outcome.DONE : Outcome.CORRUPT_SNAPSHOT;
+        boolean isStoppedEarly =
+                !isDryRun && !plan.removable().stream().map(Path::of).allMatch(Files::notExists);
+        return new Result(isStoppedEarly, !plan.broken().isEmpty());
     }
 }

@@ -1,9 +1,11 @@
 package io.matriarch.backup.history;
 
 import io.matriarch.admin.connection.Address;
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.backup.archive.Archive;
 import io.matriarch.backup.archive.ArchiveException;
 import io.matriarch.backup.archive.Moment;
+import io.matriarch.backup.archive.ServerHistory;
 import io.matriarch.backup.archive.SourceConfig;
 import io.matriarch.backup.history.HistorySettings.Layout;
 import io.matriarch.storage.RealFileSystem;
@@ -53,12 +55,26 @@ public final class HistoryListing {
     /**
      * Reads the source and reports its history.
      *
+     * @return UNKNOWN if nothing was found, but the period has a gap
      * @throws InvalidQueryException if the period or a source of clients is invalid
      */
-    public void run() throws IOException {
+    public Outcome run() throws IOException {
         period(settings.since(), settings.until());
-        Archive archive = Archive.open(settings.source(), settings.logDir());
-        if (archive.lacksLogs()) {
+        Path source = settings.source();
+        if (source != null) {
+            return list(Archive.open(source, settings.logDir()));
+        }
+        try (ServerHistory history = ServerHistory.download(
+                SessionRecordLoader.addressesIn(Objects.requireNonNull(sources.servers())),
+                sources.adminUrls(),
+                sources.access(),
+                output.progress())) {
+            return list(history.open());
+        }
+    }
+
+    private Outcome list(Archive archive) throws IOException {
+        if (archive.lacksLogs() && !archive.isDownloaded()) {
             String hint = Objects.requireNonNullElse(settings.logDir(), settings.source())
                     + " has no transaction log. If the server has a dataLogDir, specify its zoo.cfg with --from,"
                     + " or that directory with --log-dir.";
@@ -80,13 +96,22 @@ public final class HistoryListing {
                             + " or with a directory version-2/former.N of a server.");
         }
         HistoryScan scan = print(archive, query);
-        if (scan.changes() == 0) {
+        boolean isEmpty = settings.layout() == Layout.SUMMARY_ONLY
+                ? scan.incidents().all().isEmpty()
+                : scan.changes() == 0;
+        if (isEmpty && scan.hasGap()) {
+            output.note(
+                    "nothing was found, but the history has a gap, so it is unknown whether " + settings.path()
+                            + " changed. Use --from with another backup or server, or exclude the gap with --since or --until.");
+            return Outcome.UNKNOWN;
+        } else if (scan.changes() == 0) {
             output.note(
                     scan.hasExisted()
                             ? settings.path() + " did not change in this period."
                             : settings.path()
                                     + " does not exist in this period. Check the path, and include the client's chroot.");
         }
+        return Outcome.DONE;
     }
 
     /** Reads the history twice, because the summary comes first and decides whether other servers must be queried. */
@@ -107,7 +132,7 @@ public final class HistoryListing {
             records().queryServers(servers);
         }
         if (settings.layout() != Layout.SUMMARY_LAST) {
-            summarize(first.incidents(), servers);
+            summarize(first, servers);
         }
         if (isSummary && damage != null) {
             throw damage;
@@ -124,7 +149,7 @@ public final class HistoryListing {
             second.run(archive);
         } finally {
             if (settings.layout() == Layout.SUMMARY_LAST) {
-                summarize(first.incidents(), servers);
+                summarize(first, servers);
             }
         }
         if (second.unknownClients() > 0 && sources.records().isEmpty()) {
@@ -136,11 +161,12 @@ public final class HistoryListing {
 
     /** A zoo.cfg is preferred to the stored configuration, which a copy may have from other servers. */
     private @Nullable String servers(Archive archive, HistoryScan scan) throws IOException {
-        if (sources.servers() != null) {
+        Path source = settings.source();
+        if (source == null || sources.servers() != null) {
             return sources.servers();
-        } else if (!SourceConfig.isConfig(settings.source())) {
+        } else if (!SourceConfig.isConfig(source)) {
             // A server without a myid, or one that has run standalone, is not one of the members that its data lists.
-            Path dataDir = SessionRecordLoader.dataDir(settings.source());
+            Path dataDir = SessionRecordLoader.dataDir(source);
             boolean isOfMember = archive.isBackup()
                     || (Files.exists(dataDir.resolve("myid"))
                             && !StoredHistory.hasRunStandalone(new RealFileSystem(), dataDir.toString()));
@@ -151,7 +177,7 @@ public final class HistoryListing {
             return sources.servers() != null ? sources.servers() : RestoreSuggestion.serversIn(scan.configuration());
         }
         List<Address> configured =
-                SourceConfig.clientAddresses(settings.source(), sources.access().isSecure());
+                SourceConfig.clientAddresses(source, sources.access().isSecure());
         return configured.isEmpty()
                 ? null
                 : configured.stream().map(Address::toString).collect(Collectors.joining(","));
@@ -178,7 +204,8 @@ public final class HistoryListing {
         return period;
     }
 
-    private void summarize(Incidents incidents, @Nullable String servers) {
+    private void summarize(HistoryScan scan, @Nullable String servers) {
+        Incidents incidents = scan.incidents();
         RestoreSuggestion restore = new RestoreSuggestion(
                 settings.source(),
                 settings.logDir(),
@@ -188,6 +215,12 @@ public final class HistoryListing {
         List<Incident> shown = settings.listsRoutine() ? incidents.all() : incidents.shown();
         shown.forEach(incident ->
                 output.printer().incident(incident, clients.of(incident.first()), restore.command(incident)));
+        // Only an administrator gets a server's files, and may also restore everything.
+        if (!shown.isEmpty() && scan.isProtected() && settings.source() != null) {
+            output.note(settings.path()
+                    + " is protected. To restore it, the command needs the context of its owner or of an"
+                    + " administrator, such as --context ensemble/admin. The context of a backup cannot restore.");
+        }
         if (!shown.isEmpty() && servers == null) {
             output.note("replace " + RestoreSuggestion.PLACEHOLDER
                     + " with the connect string, or pass it with --servers or --context.");
@@ -196,7 +229,7 @@ public final class HistoryListing {
             output.note(incidents.describeOmitted(shown));
         }
         boolean isSummary = settings.layout() == Layout.SUMMARY_ONLY;
-        if (isSummary && shown.isEmpty()) {
+        if (isSummary && shown.isEmpty() && !scan.hasGap()) {
             output.note("nothing was deleted or overwritten in this period.");
         } else if (isSummary && shown.stream().anyMatch(incident -> clients.of(incident.first()) == null)) {
             output.note("a client is unknown." + OTHER_RECORDS);

@@ -13,6 +13,7 @@ import io.matriarch.server.history.SessionClient;
 import io.matriarch.server.history.ZnodeChange;
 import io.matriarch.server.history.ZnodeChange.Detail;
 import io.matriarch.server.history.ZnodeChange.Operation;
+import io.matriarch.wire.Acl;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.txn.CreateSessionTxn;
 import io.matriarch.wire.txn.Txn;
@@ -59,6 +60,8 @@ final class HistoryScan implements Archive.Visitor {
     private long skipped;
     private long unknownClients;
     private boolean hasExisted;
+    private boolean hasGap;
+    private boolean isProtected;
     private String configuration = "";
     private @Nullable TxnHeader newestSession;
 
@@ -124,6 +127,7 @@ final class HistoryScan implements Archive.Visitor {
         if (range != null && range.problem() != null && !query.period.isAfter(range.last(), range.lastMillis())) {
             progress.clear();
             printer.gap(range, range.problem());
+            hasGap = true;
         }
     }
 
@@ -142,6 +146,9 @@ final class HistoryScan implements Archive.Visitor {
     }
 
     private void noteConfiguration(DataTree tree) {
+        isProtected = tree.isolation().subtreeOf(query.root) != null
+                || tree.isolation().hasPrivateBelow(query.root)
+                || !tree.nearest(query.root).acl().equals(Acl.OPEN);
         Znode config = tree.find(DataTree.CONFIG);
         // An older release restored this znode with the addresses of the source's servers.
         Znode marker = tree.find("/zookeeper");
@@ -232,6 +239,16 @@ final class HistoryScan implements Archive.Visitor {
     /** The number of printed changes whose session is in no record. */
     long unknownClients() {
         return unknownClients;
+    }
+
+    /** Whether a part of the period may be missing. */
+    boolean hasGap() {
+        return hasGap;
+    }
+
+    /** Whether the isolation policy or an ACL kept some clients from the root when the scan ended. */
+    boolean isProtected() {
+        return isProtected;
     }
 
     /** Whether the root existed at any point of the scan. */

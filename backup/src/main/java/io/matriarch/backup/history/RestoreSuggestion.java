@@ -15,13 +15,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * Builds the {@code matriarch restore} command that undoes an incident, quoted for a POSIX shell.
  */
-record RestoreSuggestion(Path source, @Nullable Path logDir, SuggestedCommands commands) {
+record RestoreSuggestion(@Nullable Path source, @Nullable Path logDir, SuggestedCommands commands) {
     /** Takes the place of an unknown connect string. */
     static final String PLACEHOLDER = "HOST:PORT";
 
     String command(Incident incident) {
-        List<String> words = new ArrayList<>(
-                List.of("restore", "--from", source.toAbsolutePath().toString()));
+        List<String> words = new ArrayList<>(List.of("restore"));
+        if (source != null) {
+            words.addAll(List.of("--from", source.toAbsolutePath().toString()));
+        }
         if (logDir != null) {
             words.addAll(List.of("--log-dir", logDir.toAbsolutePath().toString()));
         }

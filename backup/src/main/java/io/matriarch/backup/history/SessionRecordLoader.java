@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.apache.zookeeper.client.ConnectStringParser;
+import org.jspecify.annotations.Nullable;
 
 /** Fills {@link SessionClients} from data directories and admin ports. */
 final class SessionRecordLoader {
@@ -36,8 +37,10 @@ final class SessionRecordLoader {
     }
 
     /** Merges the session records. One that cannot be read gives a warning, because the history is useful without it. */
-    void readRecords(Path source) {
-        read(dataDir(source));
+    void readRecords(@Nullable Path source) {
+        if (source != null) {
+            read(dataDir(source));
+        }
         for (String other : sources.records()) {
             if (other.matches("(?i)https?://.*")) {
                 AdminPorts.of(List.of(uri(other)), List.of(), sources.access()).forEach(this::fetch);
@@ -56,18 +59,19 @@ final class SessionRecordLoader {
 
     /** Adds the records of the running servers in a connect string. */
     void queryServers(String servers) {
-        List<Address> addresses;
+        for (AdminUrl admin : AdminPorts.of(sources.adminUrls(), addressesIn(servers), sources.access())) {
+            fetch(admin);
+        }
+    }
+
+    static List<Address> addressesIn(String servers) {
         try {
-            addresses = new ConnectStringParser(servers)
+            return new ConnectStringParser(servers)
                     .getServerAddresses().stream()
                             .map(address -> new Address(address.getHostString(), address.getPort()))
                             .toList();
         } catch (IllegalArgumentException e) {
             throw new InvalidQueryException("Invalid --servers '" + servers + "': expected host:port[,host:port...].");
-        }
-
-        for (AdminUrl admin : AdminPorts.of(sources.adminUrls(), addresses, sources.access())) {
-            fetch(admin);
         }
     }
 

@@ -2,6 +2,7 @@ package io.matriarch.backup.restore;
 
 import io.matriarch.admin.connection.TimeLimit;
 import io.matriarch.admin.http.AdminClient;
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.backup.subtree.ZnodePaths;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.storage.FileSystem;
@@ -263,9 +264,12 @@ final class EnsembleRestore {
                 hasSession = false;
             }
         } while ((hasSession ? limit : sessionLimit).pause(POLL_MILLIS));
-        throw new RestoreException("The outcome of the restore is unknown. " + state
-                + " Run 'stat /zookeeper' in the shell: the restore took" + " effect if mZxid is no longer "
-                + new Zxid(markerBefore) + ".");
+        throw new RestoreException(
+                Outcome.UNKNOWN,
+                "The outcome of the restore is unknown. " + state
+                        + " Run 'stat /zookeeper' in the shell: the restore took" + " effect if mZxid is no longer "
+                        + new Zxid(markerBefore) + ".",
+                null);
     }
 
     /** Returns the restore marker ({@link RestoredTree}); 0 if the caller may not read it. */

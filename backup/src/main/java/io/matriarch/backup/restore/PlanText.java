@@ -26,7 +26,8 @@ final class PlanText {
                 plan.finalAcls.stream().filter(change -> change.czxid() != 0).toList());
         output.list("Keep, changed since then; --overwrite restores them", plan.keptChanged);
         output.list("Keep, created since then; --delete-extra deletes them", plan.keptExtra);
-        output.list("Exist, but cannot be compared without the READ permission; see --auth", plan.unreadable);
+        output.list(
+                "Unknown whether these exist and what they hold, without the permission to read them", plan.unreadable);
         output.line("Unchanged znodes: " + plan.unchanged + "."
                 + (plan.ephemerals == 0 ? "" : " Skipped ephemeral znodes: " + plan.ephemerals + ".")
                 + (plan.delivered == 0

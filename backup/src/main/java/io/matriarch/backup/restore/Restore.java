@@ -7,10 +7,12 @@ import io.matriarch.backup.archive.Archive;
 import io.matriarch.backup.archive.FreshEpoch;
 import io.matriarch.backup.archive.Moment;
 import io.matriarch.backup.archive.RestorePoint;
+import io.matriarch.backup.archive.ServerHistory;
 import io.matriarch.backup.archive.SourceConfig;
 import io.matriarch.backup.archive.StoredPolicy;
 import io.matriarch.backup.subtree.LiveZnode;
 import io.matriarch.backup.subtree.MaskedAcls;
+import io.matriarch.backup.subtree.Privacy;
 import io.matriarch.backup.subtree.ZnodePaths;
 import io.matriarch.core.isolation.IsolationPolicy;
 import io.matriarch.core.tree.DataTree;
@@ -45,8 +47,27 @@ public final class Restore {
     /** Restores one subtree into a running Matriarch or ZooKeeper ensemble. */
     public void subtree(RestoreTarget ensemble, RestoreSettings.Subtree subtree)
             throws IOException, InterruptedException {
+        if (settings.from() != null) {
+            subtree(open(), ensemble, subtree);
+            return;
+        }
+        try (ServerHistory history = ServerHistory.download(
+                ensemble.servers(), ensemble.adminUrls(), ensemble.network().access(), output.progress())) {
+            subtree(history.open(), ensemble, subtree);
+        }
+    }
+
+    private Path from() {
+        return Objects.requireNonNull(settings.from());
+    }
+
+    private Archive open() throws IOException {
+        return Archive.open(from(), settings.logDir());
+    }
+
+    private void subtree(Archive archive, RestoreTarget ensemble, RestoreSettings.Subtree subtree)
+            throws IOException, InterruptedException {
         try (LiveEnsemble live = new LiveEnsemble(ensemble)) {
-            Archive archive = Archive.open(settings.from(), settings.logDir());
             RestorePoint point = resolve(archive);
             Moment until = subtree.undoneUntil();
 
@@ -57,13 +78,13 @@ public final class Restore {
             if (until == null) {
                 source = SubtreeSource.ofState(
                         archive,
-                        loadChecked(archive, point, live, path, quotas),
+                        loadChecked(archive, point, live, subtree, quotas),
                         path,
                         target,
                         live.target().commands());
             } else {
                 // The scan builds a tree of its own, so this one is dropped first.
-                loadChecked(archive, point, live, path, quotas);
+                loadChecked(archive, point, live, subtree, quotas);
                 source = SubtreeSource.ofUndo(
                         archive, point.zxid(), archive.resolve(until, true).zxid(), subtree);
             }
@@ -75,13 +96,11 @@ public final class Restore {
     public void dataDir(Path dataDir, RestoreSettings.Database database) throws IOException, InterruptedException {
         DataDirRestore restore = new DataDirRestore(dataDir, output);
         restore.check();
-        Archive archive = Archive.open(settings.from(), settings.logDir());
+        Archive archive = open();
         RestorePoint point = resolve(archive);
         DataTree tree = archive.load(point.zxid());
         warnIfUncommitted(
-                point,
-                new Network(null, OWN_SERVER_TIMEOUT_MILLIS),
-                SourceConfig.clientAddresses(settings.from(), false));
+                point, new Network(null, OWN_SERVER_TIMEOUT_MILLIS), SourceConfig.clientAddresses(from(), false));
         keepIsolation(archive, point, tree, false);
         long epoch = newEpoch(archive, highestEpoch(archive, tree), database.epoch());
         // Later owners are not in the tree, so there is always a wait. The servers extend it to maxSessionTimeout.
@@ -98,7 +117,7 @@ public final class Restore {
     public void database(RestoreTarget ensemble, RestoreSettings.Database database)
             throws IOException, InterruptedException {
         try (LiveEnsemble live = new LiveEnsemble(ensemble)) {
-            Archive archive = Archive.open(settings.from(), settings.logDir());
+            Archive archive = open();
             replaceDatabase(archive, resolve(archive), live, database);
         }
     }
@@ -185,10 +204,21 @@ public final class Restore {
     }
 
     private DataTree loadChecked(
-            Archive archive, RestorePoint point, LiveEnsemble live, String path, Map<String, String> quotas)
+            Archive archive,
+            RestorePoint point,
+            LiveEnsemble live,
+            RestoreSettings.Subtree subtree,
+            Map<String, String> quotas)
             throws IOException, InterruptedException {
         DataTree tree = archive.load(point.zxid());
         checkKinship(archive, point, tree, live);
+        String path = subtree.sourcePath();
+        new Privacy(path, tree.isolation())
+                .requireKeptAt(
+                        subtree.targetPath(),
+                        Privacy.policyIn(live.tree().read(IsolationPolicy.PATH, false)),
+                        "Restore it into the same private subtree with --to, or first make the target private for the same owners in "
+                                + IsolationPolicy.PATH + ".");
         quotas.putAll(SubtreeRestore.quotasIn(tree, path));
         return tree;
     }
@@ -197,7 +227,9 @@ public final class Restore {
             throws IOException, InterruptedException {
         live.connect(output);
         Kinship kinship = Kinship.of(archive, tree, live, output);
-        kinship = kinship == Kinship.UNKNOWN && hasLoggedOwnSession(archive, live) ? Kinship.SAME : kinship;
+        kinship = kinship == Kinship.UNKNOWN && (archive.isDownloaded() || hasLoggedOwnSession(archive, live))
+                ? Kinship.SAME
+                : kinship;
         if ((kinship == Kinship.FOREIGN || kinship == Kinship.OTHER_ID) && !settings.allowsForeign()) {
             throw new RestoreException(archive + " is from another ensemble or history than " + live + ": "
                     + (kinship == Kinship.FOREIGN
@@ -219,8 +251,7 @@ public final class Restore {
         long session = live.client().getSessionId();
         boolean[] isFound = {false};
         if (!archive.isBackup()) {
-            Archive.open(settings.from(), settings.logDir())
-                    .read(
+            open().read(
                             archive.ranges().get(archive.ranges().size() - 1).last(),
                             txn -> isFound[0] |= txn.header().clientId() == session);
         }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The settings that every restore has.
  *
- * @param from a backup, or the dataDir or zoo.cfg of a server
+ * @param from a backup, or the dataDir or zoo.cfg of a server; null for the history of the ensemble that receives a subtree
  * @param logDir the server's dataLogDir; null if {@code from} implies it
  * @param includesMoment whether the transaction at {@code moment} is restored too
  * @param allowsForeign whether the source may be from another ensemble
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param isConfirmed false for a dry run
  */
 public record RestoreSettings(
-        Path from,
+        @Nullable Path from,
         @Nullable Path logDir,
         Moment moment,
         boolean includesMoment,

@@ -2,7 +2,9 @@ package io.matriarch.backup.restore;
 
 import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.admin.connection.Credentials;
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.backup.subtree.InterimAcls;
+import io.matriarch.backup.subtree.LiveZnode;
 import io.matriarch.backup.subtree.PlanExecutor;
 import io.matriarch.backup.subtree.PlanPolicy;
 import io.matriarch.backup.subtree.Problem;
@@ -103,6 +105,23 @@ final class SubtreeRestore {
             execute(plan, new PlanExecutor(live.tree(), plan, acls, output.progress()));
         } else {
             output.list("Cannot be restored", plan.problems);
+            if (!plan.problems.isEmpty()) {
+                throw new RestoreException(
+                        "Dry run: nothing was changed. The restore of " + target + " would be incomplete.");
+            }
+            requireReadable(plan, "Dry run: nothing was changed.");
+        }
+    }
+
+    private void requireReadable(SubtreePlan plan, String state) throws RestoreException {
+        if (!plan.unreadable.isEmpty()) {
+            throw new RestoreException(
+                    Outcome.UNKNOWN,
+                    state + " It is unknown whether " + target + " is complete, because this identity may not read "
+                            + plan.unreadable.getFirst()
+                            + ". Run the command with the context of its owner or of an administrator, such as"
+                            + " --context ensemble/admin, or with --auth.",
+                    null);
         }
     }
 
@@ -124,14 +143,21 @@ final class SubtreeRestore {
         try {
             problems.addAll(executor.run());
         } catch (IOException e) {
-            throw new RestoreException(e.getMessage() + " " + INCOMPLETE, e);
+            throw new RestoreException(Outcome.UNKNOWN, e.getMessage() + " " + INCOMPLETE, e);
         }
         problems.addAll(executor.counterProblems());
         if (!problems.isEmpty()) {
             output.list("Not restored", problems);
+            Outcome outcome =
+                    plan.writes() == 0 ? Outcome.NOT_DONE : executor.outcome().andChange(Outcome.NOT_DONE);
             throw new RestoreException(
-                    "The restore of " + target + " is incomplete. Fix the causes listed above, and run it again.");
+                    outcome,
+                    "The restore of " + target + " is incomplete"
+                            + (outcome == Outcome.UNKNOWN ? ", and the outcome of some writes is unknown" : "")
+                            + ". Fix the causes listed above, and run it again.",
+                    null);
         }
+        requireReadable(plan, plan.writes() == 0 ? "Nothing was restored." : "The readable znodes were restored.");
         output.enter("The restore is complete.");
         output.line(
                 plan.writes() == 0
@@ -154,9 +180,10 @@ final class SubtreeRestore {
                 source.missed());
         List<String> missing = new ArrayList<>();
         for (Map.Entry<String, String> quota : quotas.entrySet()) {
-            if (live.tree().read(quota.getKey(), false) == null) {
-                missing.add(
-                        ZnodePath.parentOrRoot(quota.getKey()).substring(QUOTAS.length()) + ": " + quota.getValue());
+            LiveZnode limits = live.tree().read(quota.getKey(), false);
+            if (limits == null || limits.stat() == null) {
+                missing.add(ZnodePath.parentOrRoot(quota.getKey()).substring(QUOTAS.length()) + ": " + quota.getValue()
+                        + (limits == null ? "" : " (unknown, because it is unreadable)"));
             }
         }
         output.list("Warning: quotas are not restored. Set the missing ones with the shell's setquota", missing);

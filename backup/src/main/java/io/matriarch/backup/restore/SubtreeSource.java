@@ -33,7 +33,10 @@ record SubtreeSource(
         if (znode == null) {
             throw new RestoreException(
                     path + " did not exist at zxid " + tree.lastApplied() + ". To find when it existed, run: "
-                            + commands.line(List.of("history", path, "--from", archive.toString())));
+                            + commands.line(
+                                    archive.isDownloaded()
+                                            ? List.of("history", path)
+                                            : List.of("history", path, "--from", archive.toString())));
         } else if (znode.ephemeralOwner() != 0) {
             throw new RestoreException(path + " was an ephemeral znode. Only its owner can create it again.");
         } else if (!target.equals(path)) {

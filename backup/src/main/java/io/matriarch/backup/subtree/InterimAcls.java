@@ -60,13 +60,30 @@ public final class InterimAcls {
         List<ACL> interim = new ArrayList<>(acl);
         if (!grants(acl, Perms.ALL)) {
             Id id = caller.id();
-            if (id == null) {
+            // Other clients can have the same address.
+            if (id == null || (id.getScheme().equals("ip") && !isPublic(acl))) {
                 return null;
             }
             interim.add(new ACL(Perms.ALL, id));
         }
         interim.add(MARKER);
         return interim;
+    }
+
+    private static boolean isPublic(List<ACL> acl) {
+        return readers(acl).contains(Ids.ANYONE_ID_UNSAFE);
+    }
+
+    /** Whether {@code live} may admit a reader that {@code saved} does not. */
+    static boolean hasMoreReaders(List<ACL> live, List<ACL> saved) {
+        return !isPublic(saved) && !readers(saved).containsAll(readers(live));
+    }
+
+    private static List<Id> readers(List<ACL> acl) {
+        return acl.stream()
+                .filter(entry -> (entry.getPerms() & Perms.READ) != 0)
+                .map(ACL::getId)
+                .toList();
     }
 
     /** Whether {@code live} is an interim ACL for {@code saved}, without an entry that only another client can have added. */

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A znode as read from the running ensemble.
  *
- * @param stat null if the znode exists, but the caller may not read it
+ * @param stat null if the caller may not read the path. In a private subtree, that does not mean that the znode exists
  * @param acl without the password hashes if the caller lacks the ADMIN permission
  * @param children empty unless they were requested
  */

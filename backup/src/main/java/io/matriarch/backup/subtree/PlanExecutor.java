@@ -1,6 +1,7 @@
 package io.matriarch.backup.subtree;
 
 import io.matriarch.admin.report.LimitHints;
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.admin.report.Progress;
 import io.matriarch.backup.subtree.Change.Kind;
 import io.matriarch.backup.subtree.SubtreePlan.Counter;
@@ -21,6 +22,7 @@ import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.OpResult;
 import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooDefs.Perms;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Stat;
@@ -53,6 +55,10 @@ public final class PlanExecutor {
     /** The znodes that must not get their final ACL: another client created them, or a later run must finish them. */
     private final Set<String> unfinished = new HashSet<>();
 
+    /** The znodes that kept an ACL with more readers than the source's, and must get nothing from it. */
+    private final Set<String> exposed = new HashSet<>();
+
+    private boolean hasWritten;
     private int sent;
 
     public PlanExecutor(LiveTree live, SubtreePlan plan, InterimAcls acls, Progress progress) {
@@ -69,6 +75,8 @@ public final class PlanExecutor {
         if (plan.writes() == 0) {
             return problems;
         }
+        inWindows(plan.earlyAcls);
+        plan.earlyAcls.stream().map(Change::path).filter(unfinished::contains).forEach(exposed::add);
         TightQuotas quotas = new TightQuotas(live, plan);
         List<Change> deletes = new ArrayList<>(plan.deletes);
         Collections.reverse(deletes);
@@ -89,6 +97,18 @@ public final class PlanExecutor {
         }
         setFinalAcls();
         return problems;
+    }
+
+    /** Returns the outcome of {@link #run}. */
+    public Outcome outcome() {
+        List<Problem> all = new ArrayList<>(problems);
+        all.addAll(counterProblems);
+        if (all.stream().anyMatch(problem -> LiveTree.isLost(problem.code()))) {
+            return Outcome.UNKNOWN;
+        }
+        return all.isEmpty()
+                ? Outcome.DONE
+                : hasWritten || !plan.counters.isEmpty() ? Outcome.PARTLY_DONE : Outcome.NOT_DONE;
     }
 
     /** Returns the sequence counters that {@link #run} could not advance. */
@@ -131,6 +151,7 @@ public final class PlanExecutor {
     /** ACLs come last, because they may lock the caller out. */
     private void setFinalAcls() throws IOException, InterruptedException {
         List<Change> changes = new ArrayList<>(plan.aclChanges);
+        changes.removeIf(change -> exposed.contains(change.path()));
         for (Change change : plan.finalAcls) {
             if (unfinished.contains(change.path()) && !missing.contains(change.path())) {
                 problems.add(new Problem(
@@ -141,6 +162,10 @@ public final class PlanExecutor {
                 changes.add(change);
             }
         }
+        inWindows(changes);
+    }
+
+    private void inWindows(List<Change> changes) throws IOException, InterruptedException {
         for (int from = 0; from < changes.size(); from += LiveTree.WINDOW) {
             setAcls(unreplaced(changes.subList(from, Math.min(changes.size(), from + LiveTree.WINDOW))));
         }
@@ -157,7 +182,7 @@ public final class PlanExecutor {
                 bytes += changes.get(to++).multiBytes();
             }
             send(unreplaced(
-                    changes.subList(from, to).stream().filter(this::hasParent).toList()));
+                    changes.subList(from, to).stream().filter(this::isSendable).toList()));
             advance(to - from);
         }
     }
@@ -167,8 +192,12 @@ public final class PlanExecutor {
         progress.show(() -> "Sent " + sent + " of " + plan.writes() + " writes");
     }
 
-    private boolean hasParent(Change change) {
-        boolean isOrphan = change.kind() == Kind.CREATE && missing.contains(ZnodePath.parentOrRoot(change.path()));
+    private boolean isSendable(Change change) {
+        if (change.kind() == Kind.SET_DATA) {
+            return !exposed.contains(change.path());
+        }
+        String parent = ZnodePath.parentOrRoot(change.path());
+        boolean isOrphan = change.kind() == Kind.CREATE && (missing.contains(parent) || exposed.contains(parent));
         if (isOrphan) {
             missing.add(change.path());
         }
@@ -207,6 +236,7 @@ public final class PlanExecutor {
             }
             try {
                 List<OpResult> results = live.session().client().multi(ops);
+                hasWritten = true;
                 for (int i = 0; i < batch.size(); i++) {
                     // A batch has one kind of change.
                     if (results.get(i) instanceof OpResult.SetDataResult result) {
@@ -218,13 +248,14 @@ public final class PlanExecutor {
                 isReplyLost = LiveTree.isLost(e.code());
             }
             if (isReplyLost) {
+                hasWritten = true;
                 live.session().synced();
                 remaining = safeToRepeat(batch, items);
             }
         }
         // Single requests isolate the write that fails, and fit under a smaller jute.maxbuffer.
         for (Change change : remaining) {
-            if (hasParent(change)) {
+            if (isSendable(change)) {
                 sendAlone(change, isReplyLost);
             }
         }
@@ -269,6 +300,8 @@ public final class PlanExecutor {
                 sendAlone(changes.get(i), true);
             } else if (code != Code.OK) {
                 settle(changes.get(i), code, false);
+            } else {
+                hasWritten = true;
             }
         }
         advance(changes.size());
@@ -292,6 +325,7 @@ public final class PlanExecutor {
                 } else {
                     write(client, change);
                 }
+                hasWritten = true;
                 return;
             } catch (KeeperException e) {
                 if (!LiveTree.isLost(e.code())) {
@@ -380,6 +414,7 @@ public final class PlanExecutor {
     private void settle(Change change, Code code, boolean mayBeDone) throws IOException, InterruptedException {
         boolean isConflict = code == Code.NODEEXISTS || code == Code.BADVERSION;
         if ((isConflict || mayBeDone) && isDone(change, mayBeDone)) {
+            hasWritten |= mayBeDone;
             return;
         } else if (code == Code.NONODE && change.kind() == Kind.DELETE) {
             return;
@@ -409,7 +444,7 @@ public final class PlanExecutor {
                 switch (code) {
                     case NOAUTH ->
                         "no permission; use --auth with an identity in the ACL"
-                                + (isAboutParent ? " of its parent" : "") + ", or the superuser";
+                                + (isAboutParent ? " of its parent" : "") + ", or the context of an administrator";
                     case UNIMPLEMENTED ->
                         "the servers do not support " + change.znode().mode()
                                 + " znodes; TTL znodes need extendedTypesEnabled=true";
@@ -436,19 +471,21 @@ public final class PlanExecutor {
         } else if (now.stat() == null) {
             // The znode was missing or readable when the plan was made, so the lost write has locked the caller out.
             return mayBeDone
-                    && (change.kind() == Kind.SET_ACL || (change.kind() == Kind.CREATE && change.interimAcl() == null));
+                    && (change.kind() == Kind.SET_ACL || (change.kind() == Kind.CREATE && change.interimAcl() == null))
+                    && !acls.grants(change.acl(), Perms.READ);
         }
         return switch (change.kind()) {
-            case CREATE ->
-                now.hasDataOf(change.znode())
-                        && (change.interimAcl() == null
-                                ? MaskedAcls.isSame(now.acl(), change.acl())
-                                : InterimAcls.isInterim(
-                                        now.acl(), change.znode().acl()));
+            case CREATE -> now.hasDataOf(change.znode()) && hasAclOf(now, change);
             case SET_DATA -> now.hasDataOf(change.znode());
-            case SET_ACL -> MaskedAcls.isSame(now.acl(), change.acl());
+            case SET_ACL -> hasAclOf(now, change);
             case APPEND, DELETE -> false;
         };
+    }
+
+    private static boolean hasAclOf(LiveZnode now, Change change) {
+        return change.interimAcl() == null
+                ? MaskedAcls.isSame(now.acl(), change.acl())
+                : InterimAcls.isInterim(now.acl(), change.znode().acl());
     }
 
     private void fail(Change change, Code code, String reason) {

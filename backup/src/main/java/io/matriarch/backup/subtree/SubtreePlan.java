@@ -18,6 +18,9 @@ public final class SubtreePlan {
     /** The replacements of interim ACLs, including those that an interrupted run left. */
     public final List<Change> finalAcls = new ArrayList<>();
 
+    /** The interim ACLs that shut out present readers before a znode gets the source's data and children. */
+    final List<Change> earlyAcls = new ArrayList<>();
+
     public final List<Counter> counters = new ArrayList<>();
 
     /** The counters that stay behind the source's, because of the policy. */
@@ -38,6 +41,7 @@ public final class SubtreePlan {
     /** The roots of the newer subtrees that stay. */
     public final List<String> keptExtra = new ArrayList<>();
 
+    /** The paths that the caller may not read, so that it is unknown whether they exist and what they hold. */
     public final List<String> unreadable = new ArrayList<>();
 
     /** The znodes that clients have, or may have, created again as containers, and that cannot be replaced now. */
@@ -81,6 +85,7 @@ public final class SubtreePlan {
                 + deletes.size()
                 + appends.size()
                 + finalAcls.size()
+                + earlyAcls.size()
                 + counters.size();
     }
 }

@@ -152,7 +152,7 @@ public final class SubtreePlanner {
             plan.problems.add(new Problem(
                     path,
                     Code.NOAUTH,
-                    "no permission to read it; use --auth with an identity in its ACL, or the superuser"));
+                    "no permission to read it; use the context of its owner or of an administrator, or --auth"));
         }
     }
 
@@ -191,18 +191,44 @@ public final class SubtreePlanner {
         if (isSame) {
             plan.unchanged++;
         } else if (isWritten) {
-            if (!hasSameData) {
-                plan.dataChanges.add(Change.of(Kind.SET_DATA, path, saved, stat));
-            }
-            if (!hasSameAcl) {
-                plan.aclChanges.add(Change.of(Kind.SET_ACL, path, saved, stat));
-            }
+            planOverwrite(path, saved, now, stat, hasSameData, hasSameAcl);
         } else if (isLater) {
             plan.keptLater.add(path);
         } else if (!policy.overwrites()) {
             (isRecreated ? plan.keptRecreated : plan.keptChanged).add(path);
         }
         return false;
+    }
+
+    /** The source's ACL takes effect first if the present one would disclose the source's data or the names of its children. */
+    private void planOverwrite(
+            String path, SourceZnode saved, LiveZnode now, Stat stat, boolean hasSameData, boolean hasSameAcl)
+            throws IOException, InterruptedException {
+        boolean discloses = !hasSameAcl
+                && policy.isByClient()
+                && (!hasSameData || !saved.children().isEmpty())
+                && InterimAcls.hasMoreReaders(now.acl(), saved.acl());
+        int aversion = stat.getAversion();
+        if (discloses) {
+            List<ACL> interim = acls.interim(saved.acl());
+            if (interim == null) {
+                throw lockedOut(path, "writing it");
+            }
+            plan.earlyAcls.add(new Change(Kind.SET_ACL, path, saved, interim, aversion++, stat.getCzxid()));
+        }
+        if (!hasSameData) {
+            plan.dataChanges.add(Change.of(Kind.SET_DATA, path, saved, stat));
+        }
+        if (!hasSameAcl) {
+            plan.aclChanges.add(new Change(Kind.SET_ACL, path, saved, null, aversion, stat.getCzxid()));
+        }
+    }
+
+    private static SubtreeException lockedOut(String path, String action) {
+        return new SubtreeException(
+                Code.NOAUTH,
+                "The ACL of " + path + " would keep an anonymous client from " + action + ". Add"
+                        + " --auth digest:FILE. Any USER:PASSWORD works: that identity has access only until the command is complete.");
     }
 
     /** Whether another znode at this path is an unrelated item. Only a restore of a whole state with --overwrite may destroy one. */
@@ -331,10 +357,7 @@ public final class SubtreePlanner {
                         ? acls.interim(acl)
                         : null;
         if (isLocked && interim == null && policy.isByClient()) {
-            throw new SubtreeException(
-                    Code.NOAUTH,
-                    "The ACL of " + path + " would keep an anonymous client from creating its children. Add"
-                            + " --auth digest:FILE. Any USER:PASSWORD works: that identity has access only until the command is complete.");
+            throw lockedOut(path, "creating its children");
         }
         plan.creates.add(new Change(
                 Kind.CREATE,

@@ -79,6 +79,8 @@ public final class SubtreeReader implements Closeable {
     private String format = "";
     private long version;
     private String root = "";
+    private String absoluteRoot = "";
+    private @Nullable String isolation;
     private int znodeLine = 1;
     private boolean isAtEnd;
 
@@ -122,6 +124,11 @@ public final class SubtreeReader implements Closeable {
         return root;
     }
 
+    /** Returns the protection that the file records; null if it records none. */
+    public @Nullable Privacy privacy() {
+        return absoluteRoot.isEmpty() ? null : Privacy.parse(absoluteRoot, isolation);
+    }
+
     /** Returns the next znode, or null after the last one if the rest of the file is valid. */
     public @Nullable SavedZnode next() throws IOException {
         try {
@@ -160,6 +167,8 @@ public final class SubtreeReader implements Closeable {
                     throw invalid("\"format\", \"version\" or \"root\" is missing or wrong: " + EXPECTED);
                 }
                 root = ahead.root;
+                absoluteRoot = ahead.absoluteRoot;
+                isolation = ahead.isolation;
             }
         }
     }
@@ -180,6 +189,8 @@ public final class SubtreeReader implements Closeable {
                 case "format" -> format = string(field);
                 case "version" -> version = version();
                 case "root" -> root = path(field);
+                case "absoluteRoot" -> absoluteRoot = path(field);
+                case "isolation" -> isolation = json.nextToken() == JsonToken.VALUE_NULL ? null : currentString(field);
                 default -> throw invalid("unknown field \"" + field + "\": " + EXPECTED);
             }
         }
@@ -187,14 +198,18 @@ public final class SubtreeReader implements Closeable {
     }
 
     private boolean hasHeader() {
-        return format.equals(SubtreeWriter.FORMAT) && version != 0 && !root.isEmpty();
+        return format.equals(SubtreeWriter.FORMAT)
+                && version != 0
+                && !root.isEmpty()
+                && (version == SubtreeWriter.VERSION || !absoluteRoot.isEmpty());
     }
 
     private long version() throws IOException {
         long found = number("version");
-        if (found != SubtreeWriter.VERSION) {
-            throw invalid("unsupported format version " + found + ": this release reads version "
-                    + SubtreeWriter.VERSION + ". Use the release that wrote the file.");
+        if (found != SubtreeWriter.VERSION && found != SubtreeWriter.PRIVATE_VERSION) {
+            throw invalid(
+                    "unsupported format version " + found + ": this release reads versions " + SubtreeWriter.VERSION
+                            + " and " + SubtreeWriter.PRIVATE_VERSION + ". Use the release that wrote the file.");
         }
         return found;
     }

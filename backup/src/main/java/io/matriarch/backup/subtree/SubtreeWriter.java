@@ -1,5 +1,6 @@
 package io.matriarch.backup.subtree;
 
+import io.matriarch.core.isolation.IsolationPolicy;
 import io.matriarch.storage.FileSystem;
 import io.matriarch.storage.RealFileSystem;
 import io.matriarch.storage.TolerantFileSystem;
@@ -32,12 +33,16 @@ public final class SubtreeWriter implements Closeable {
     static final String FORMAT = "matriarch-subtree";
     static final int VERSION = 1;
 
+    /** Adds the {@link Privacy}. Only a file that needs it has this version, which a release that would ignore it refuses. */
+    static final int PRIVATE_VERSION = 2;
+
     private final Path file;
     private final Path temporary;
     private final FileChannel channel;
     private final JsonGenerator json;
 
-    private SubtreeWriter(Path file, Path temporary, FileChannel channel, String root) throws IOException {
+    private SubtreeWriter(Path file, Path temporary, FileChannel channel, String root, @Nullable Privacy privacy)
+            throws IOException {
         this.file = file;
         this.temporary = temporary;
         this.channel = channel;
@@ -47,8 +52,12 @@ public final class SubtreeWriter implements Closeable {
                     .createGenerator(new LinePerZnodeContext(), Channels.newOutputStream(channel));
             json.writeStartObject();
             json.writeStringProperty("format", FORMAT);
-            json.writeNumberProperty("version", VERSION);
+            json.writeNumberProperty("version", privacy == null ? VERSION : PRIVATE_VERSION);
             json.writeStringProperty("root", root);
+            if (privacy != null) {
+                json.writeStringProperty("absoluteRoot", privacy.root());
+                json.writeStringProperty("isolation", privacy.rules());
+            }
             json.writeArrayPropertyStart("znodes");
         } catch (JacksonIOException e) {
             throw e.getCause();
@@ -57,11 +66,21 @@ public final class SubtreeWriter implements Closeable {
 
     /** Starts a file for znodes at or below {@code root}. The commit replaces an existing file. */
     public static SubtreeWriter create(Path file, String root) throws IOException {
+        return create(file, root, new Privacy(root, IsolationPolicy.EMPTY));
+    }
+
+    /** Like {@link #create(Path, String)}, for znodes that may be private. */
+    public static SubtreeWriter create(Path file, String root, Privacy privacy) throws IOException {
         Path target = file.toAbsolutePath();
         // The JDK creates a temporary file with permissions for its owner only.
         Path temporary = Files.createTempFile(target.getParent(), ".subtree", ".tmp");
         try {
-            return new SubtreeWriter(target, temporary, FileChannel.open(temporary, StandardOpenOption.WRITE), root);
+            return new SubtreeWriter(
+                    target,
+                    temporary,
+                    FileChannel.open(temporary, StandardOpenOption.WRITE),
+                    root,
+                    privacy.isRestricted() ? privacy : null);
         } catch (IOException e) {
             Files.deleteIfExists(temporary);
             throw e;

@@ -4,17 +4,21 @@ import io.matriarch.admin.connection.BufferLimit;
 import io.matriarch.admin.znode.RequestSize;
 import io.matriarch.admin.znode.ZnodeCommandException;
 import io.matriarch.backup.subtree.MaskedAcls;
+import io.matriarch.backup.subtree.Privacy;
 import io.matriarch.backup.subtree.SavedZnode;
 import io.matriarch.backup.subtree.SourceZnode;
 import io.matriarch.backup.subtree.SparseTree;
+import io.matriarch.backup.subtree.SubtreeException;
 import io.matriarch.backup.subtree.SubtreeReader;
 import io.matriarch.backup.subtree.ZnodePaths;
+import io.matriarch.core.isolation.IsolationPolicy;
 import io.matriarch.wire.ZnodePath;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.proto.CreateTTLRequest;
 import org.apache.zookeeper.proto.SetDataRequest;
@@ -24,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class ImportFile {
     private final String root;
     private final String target;
+    private final @Nullable Privacy privacy;
     private final @Nullable List<ACL> replacementAcl;
     private final SparseTree tree = new SparseTree();
 
@@ -42,6 +47,7 @@ final class ImportFile {
         this.replacementAcl = replacementAcl;
         try (SubtreeReader reader = SubtreeReader.open(file)) {
             this.root = reader.root();
+            this.privacy = reader.privacy();
             this.target = target == null ? root : target;
             for (SavedZnode saved = reader.next(); saved != null; saved = reader.next()) {
                 SavedZnode znode = moved(saved);
@@ -103,6 +109,18 @@ final class ImportFile {
                 replacementAcl == null ? znode.acl() : replacementAcl,
                 znode.mode(),
                 znode.ttlMillis());
+    }
+
+    /** Refuses a target that is less private than the file's source, unless the user has chosen the ACL. */
+    void requirePrivacy(LivePolicy live) throws SubtreeException {
+        if (replacementAcl == null) {
+            // A file of format 1 does not say, so the present policy stands in.
+            Objects.requireNonNullElse(privacy, new Privacy(live.absolute(root), IsolationPolicy.EMPTY))
+                    .requireKeptAt(
+                            live.absolute(target),
+                            live.policy(),
+                            "Import it into the same private subtree, or choose its readers with -a, such as -a auth::cdrwa for yourself.");
+        }
     }
 
     String target() {

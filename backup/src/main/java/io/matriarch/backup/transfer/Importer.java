@@ -1,6 +1,7 @@
 package io.matriarch.backup.transfer;
 
 import io.matriarch.admin.connection.BufferLimit;
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.admin.report.Progress;
 import io.matriarch.backup.subtree.InterimAcls;
 import io.matriarch.backup.subtree.LiveTree;
@@ -132,9 +133,14 @@ final class Importer implements LiveTree.Session {
     /** Writes the difference. Returns a remark about the sequence counters that stay behind, or "". */
     String apply(SubtreePlan plan) throws IOException, InterruptedException {
         PlanExecutor executor = new PlanExecutor(new LiveTree(this), plan, acls, progress);
-        List<Problem> problems = executor.run();
+        List<Problem> problems;
+        try {
+            problems = executor.run();
+        } catch (SubtreeException e) {
+            throw new SubtreeException(e.code(), Outcome.UNKNOWN, String.valueOf(e.getMessage()));
+        }
         if (!problems.isEmpty()) {
-            throw new SubtreeException(problems.get(0).code(), examples(problems, "\n"));
+            throw new SubtreeException(problems.get(0).code(), executor.outcome(), examples(problems, "\n"));
         }
         return examples(executor.counterProblems(), "\n");
     }

@@ -15,7 +15,6 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
-import org.apache.zookeeper.client.ConnectStringParser;
 import org.apache.zookeeper.data.ACL;
 
 /** Writes a subtree to a file, level by level. Ephemeral znodes and the server's own are left out. */
@@ -44,12 +43,12 @@ public final class SubtreeExport {
         this.root = root;
     }
 
-    /** Exports through the session of {@code client}, which was opened with {@code connectString}. Replaces the file only after success. */
-    public static Result run(ZooKeeper client, String connectString, String root, Path file)
+    /** Exports through the session of {@code client}. Replaces the file only after success. */
+    public static Result run(ZooKeeper client, LivePolicy live, String root, Path file)
             throws IOException, KeeperException, InterruptedException {
-        boolean isChrooted = new ConnectStringParser(connectString).getChrootPath() != null;
+        boolean isChrooted = live.chroot() != null;
         SubtreeExport export = new SubtreeExport(root);
-        try (SubtreeWriter writer = SubtreeWriter.create(file, root)) {
+        try (SubtreeWriter writer = SubtreeWriter.create(file, root, live.privacyOf(root))) {
             export.walk(new PipelinedRequests(client), writer, isChrooted ? "" : ZooDefs.ZOOKEEPER_NODE_SUBTREE);
             writer.commit();
         }

@@ -1,6 +1,7 @@
 package io.matriarch.backup.transfer;
 
 import io.matriarch.admin.connection.BufferLimit;
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.admin.report.Progress;
 import io.matriarch.admin.znode.ZnodeCommandException;
 import io.matriarch.backup.subtree.SubtreeException;
@@ -20,13 +21,14 @@ public final class SubtreeImport {
     private SubtreeImport() {}
 
     /**
-     * The outcome of an import.
+     * The result of an import.
      *
+     * @param outcome UNKNOWN if a znode could not be read, and PARTLY_DONE if a counter could not be advanced
      * @param target the path of the imported root
      * @param plan the changes that were made, or that a dry run would make
      * @param remarks lines about the sequence counters that stay behind
      */
-    public record Result(String target, SubtreePlan plan, List<String> remarks) {}
+    public record Result(Outcome outcome, String target, SubtreePlan plan, List<String> remarks) {}
 
     /**
      * Runs an import through the session of {@code client}.
@@ -39,17 +41,23 @@ public final class SubtreeImport {
     public static Result run(
             ImportSettings settings,
             ZooKeeper client,
+            LivePolicy live,
             BufferLimit limit,
             Progress progress,
             Function<KeeperException, String> errorText)
             throws IOException, ZnodeCommandException, KeeperException, InterruptedException {
         try (DataSpool spool = new DataSpool()) {
             ImportFile file = new ImportFile(settings.file(), settings.target(), settings.acl(), limit, spool);
+            file.requirePrivacy(live);
             Importer importer = new Importer(client, limit, file, settings.onDifference(), progress, errorText);
             SubtreePlan plan = importer.plan();
-            String remarks = (settings.advancesAllCounters() ? "" : limitCounters(plan))
-                    + (settings.isDryRun() ? "" : apply(importer, plan));
-            return new Result(file.target(), plan, remarks.lines().toList());
+            String skipped = settings.advancesAllCounters() ? "" : limitCounters(plan);
+            String failed = settings.isDryRun() ? "" : apply(importer, plan);
+            Outcome outcome = !plan.unreadable.isEmpty()
+                    ? Outcome.UNKNOWN
+                    : failed.isEmpty() ? Outcome.DONE : Outcome.PARTLY_DONE;
+            return new Result(
+                    outcome, file.target(), plan, (skipped + failed).lines().toList());
         }
     }
 
@@ -72,7 +80,7 @@ public final class SubtreeImport {
         try {
             return importer.apply(plan);
         } catch (SubtreeException e) {
-            throw new SubtreeException(e.code(), e.getMessage() + "\n" + state);
+            throw new SubtreeException(e.code(), e.outcome(), e.getMessage() + "\n" + state);
         } catch (InterruptedException e) {
             throw new InterruptedIOException("interrupted\n" + state);
         }

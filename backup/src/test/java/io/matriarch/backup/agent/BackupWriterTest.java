@@ -215,9 +215,16 @@ class BackupWriterTest {
 
     /** Verifies a backup, compares its newest state with the history, and returns that state's zxid. */
     private static Zxid verify(Path root, ScriptedHistory history) throws Exception {
-        new BackupInspection(root, null, history.listener).verify();
         Archive archive = Archive.open(root);
-        RestorableRange newest = archive.ranges().get(archive.ranges().size() - 1);
+        RestorableRange newest = archive.ranges().getLast();
+        BackupInspection inspection = new BackupInspection(root, null, history.listener);
+        if (BackupManifest.read(root).lastZxid().isAfter(newest.last())) {
+            // A copy that read the manifest last can still be restored.
+            assertThatThrownBy(inspection::verify)
+                    .hasMessageContainingAll("incomplete", newest.last().toString());
+        } else {
+            inspection.verify();
+        }
         assertThat(archive.load(newest.last()).digest()).isEqualTo(history.digests.get(newest.last()));
         return newest.last();
     }

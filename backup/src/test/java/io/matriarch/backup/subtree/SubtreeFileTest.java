@@ -135,7 +135,7 @@ class SubtreeFileTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            "version":1 | "version":2 | line 1 | version 2
+            "version":1 | "version":3 | line 1 | version 3
             matriarch-subtree | other | line 1 | format
             "acl" | "acls" | line 2 | acls
             "data":null, | '' | line 2 | base64

@@ -2,6 +2,7 @@ package io.matriarch.cli.backup;
 
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.report.LimitHints;
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.backup.agent.BackupException;
 import io.matriarch.backup.agent.BackupInspection;
 import io.matriarch.backup.agent.BackupJob;
@@ -190,11 +191,11 @@ public final class BackupCommand implements Callable<Integer> {
             } else {
                 new BackupInspection(Objects.requireNonNull(verified), logDir, report).verify();
             }
-            return ExitCode.OK;
+            return Outcome.DONE.exitCode();
         } catch (BackupException e) {
             report.error(String.valueOf(e.getMessage()));
             return switch (e.reason()) {
-                case FAILED -> ExitCode.SOFTWARE;
+                case FAILED -> Outcome.NOT_DONE.exitCode();
                 case INVALID_CONFIG -> ExitCode.USAGE;
                 case FOREIGN_HISTORY -> EXIT_FOREIGN;
             };
@@ -207,7 +208,7 @@ public final class BackupCommand implements Callable<Integer> {
         } finally {
             finished.countDown();
         }
-        return ExitCode.SOFTWARE;
+        return Outcome.NOT_DONE.exitCode();
     }
 
     private void checkArguments() {

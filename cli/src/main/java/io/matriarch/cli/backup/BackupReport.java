@@ -1,6 +1,7 @@
 package io.matriarch.cli.backup;
 
 import io.matriarch.admin.observer.ObserverConnection;
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.admin.report.Progress;
 import io.matriarch.admin.report.SuggestedCommands;
 import io.matriarch.backup.agent.BackupListener;
@@ -112,7 +113,7 @@ final class BackupReport implements BackupListener {
         String zxid = manifest.lastZxid().toString();
         print(
                 out,
-                event("finished").put("zxid", zxid).put("current", timeOf(manifest.currentMillis())),
+                result("finished", Outcome.DONE).put("zxid", zxid).put("current", timeOf(manifest.currentMillis())),
                 directory + " is current as of " + timeOf(manifest.currentMillis()) + ", zxid " + zxid);
     }
 
@@ -160,7 +161,10 @@ final class BackupReport implements BackupListener {
     public void verified(Path directory, String zxid, int znodes, long digests) {
         print(
                 out,
-                event("verified").put("zxid", zxid).put("znodes", znodes).put("digests", digests),
+                result("verified", Outcome.DONE)
+                        .put("zxid", zxid)
+                        .put("znodes", znodes)
+                        .put("digests", digests),
                 format(
                         "%s is valid: a server starts from it at %s with %,d znodes; %,d digests match",
                         directory, zxid, znodes, digests));
@@ -186,11 +190,15 @@ final class BackupReport implements BackupListener {
 
     void error(String text) {
         String message = commands.complete(text);
-        print(err, event("error").put("message", message), "matriarch backup: " + message);
+        print(err, result("error", Outcome.NOT_DONE).put("message", message), "matriarch backup: " + message);
     }
 
     private static ObjectNode event(String kind) {
         return JsonNodeFactory.instance.objectNode().put("kind", kind);
+    }
+
+    private static ObjectNode result(String kind, Outcome outcome) {
+        return event(kind).put(Outcome.FIELD, outcome.id());
     }
 
     private static ObjectNode leaderEvent(String kind, ObserverConnection leader) {

@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
             "Print and verify Matriarch or Apache ZooKeeper transaction logs.%n",
             "The command verifies the checksum of each record and checks that no record is missing. It also replays"
                     + " the log on a snapshot to verify the digest in each record. It changes no files. Exit codes: 0"
-                    + " no problems, 1 problems found, 2 invalid arguments.%n"
+                    + " no problems, 1 problems found, 2 invalid arguments or an unreadable file.%n"
         },
         footerHeading = "%nExamples:%n",
         footer = {

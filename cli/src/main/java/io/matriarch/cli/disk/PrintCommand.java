@@ -1,14 +1,12 @@
 package io.matriarch.cli.disk;
 
 import io.matriarch.backup.archive.ArchiveException;
-import io.matriarch.backup.disk.Finding;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -53,10 +51,10 @@ abstract class PrintCommand implements Callable<Integer> {
             } catch (ArchiveException e) {
                 throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
             } catch (IOException e) {
-                report.print(new Finding(true, place.toString(), -1, null, "cannot be read: " + e, "check the disk"));
+                report.printUnreadable(place.toString(), e);
             }
         }
         report.flush();
-        return report.wrongCount() == 0 ? ExitCode.OK : ExitCode.SOFTWARE;
+        return report.outcome().exitCode();
     }
 }

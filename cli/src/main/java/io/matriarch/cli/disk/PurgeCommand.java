@@ -1,5 +1,6 @@
 package io.matriarch.cli.disk;
 
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.backup.archive.ArchiveException;
 import io.matriarch.backup.disk.DirectoryPurge;
 import io.matriarch.server.ServerStartException;
@@ -10,7 +11,6 @@ import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -68,21 +68,21 @@ public final class PurgeCommand implements Callable<Integer> {
                     spec.commandLine(), "--retain must be at least " + Purge.MIN_RETAINED + ", not " + retained);
         }
         try {
-            return switch (DirectoryPurge.of(dataDir, logDir, retained).run(isDryRun, this::print)) {
-                case DONE -> ExitCode.OK;
-                case CORRUPT_SNAPSHOT -> ExitCode.SOFTWARE;
-                case STOPPED_EARLY ->
-                    fail(
+            DirectoryPurge.Result result =
+                    DirectoryPurge.of(dataDir, logDir, retained).run(isDryRun, this::print);
+            int exitCode = result.outcome().exitCode();
+            return result.isStoppedEarly()
+                    ? fail(
                             "stopped early because the server is replacing or truncating its history. Run the command"
                                     + " again once the server is serving.",
-                            ExitCode.SOFTWARE);
-            };
+                            exitCode)
+                    : exitCode;
         } catch (ArchiveException e) {
             throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
         } catch (ServerStartException e) {
             return fail(String.valueOf(e.getMessage()), e.exitCode());
         } catch (IOException e) {
-            return fail(e.toString(), ExitCode.SOFTWARE);
+            return fail(e.toString(), Outcome.NOT_DONE.exitCode());
         }
     }
 

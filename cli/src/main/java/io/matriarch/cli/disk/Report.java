@@ -1,17 +1,19 @@
 package io.matriarch.cli.disk;
 
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.backup.disk.Finding;
 import io.matriarch.cli.terminal.Wrapping;
 import io.matriarch.server.json.Json;
 import io.matriarch.storage.StoredFile;
 import io.matriarch.wire.Zxid;
+import java.io.IOException;
 import java.io.PrintWriter;
 
-/** Prints lines as text or JSON and counts the problems. */
+/** Prints lines as text or JSON and derives the outcome from the findings. */
 final class Report {
     private final PrintWriter out;
     private final boolean isJson;
-    private long wrongCount;
+    private Outcome outcome = Outcome.DONE;
 
     Report(PrintWriter out, boolean isJson) {
         this.out = out;
@@ -34,9 +36,18 @@ final class Report {
     }
 
     void print(Finding finding) {
-        if (finding.isWrong()) {
-            wrongCount++;
-        }
+        print(finding, Outcome.of(!finding.isWrong()));
+    }
+
+    /** Prints why {@code file} could not be checked. */
+    void printUnreadable(String file, IOException cause) {
+        print(
+                new Finding(true, file, -1, null, "cannot be read: " + cause, "check the permissions and the disk"),
+                Outcome.UNKNOWN);
+    }
+
+    private void print(Finding finding, Outcome ofFinding) {
+        outcome = outcome.andCheck(ofFinding);
         PrintedLine line = new PrintedLine("finding");
         line.shown("wrong", finding.isWrong(), finding.isWrong() ? "WRONG:" : "note:");
         line.bare("file", finding.file());
@@ -54,9 +65,9 @@ final class Report {
         print(line);
     }
 
-    /** Returns the number of problems reported so far. */
-    long wrongCount() {
-        return wrongCount;
+    /** Returns the outcome of the checks so far. */
+    Outcome outcome() {
+        return outcome;
     }
 
     void flush() {

@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
             "Print and verify Matriarch or Apache ZooKeeper snapshots.%n",
             "The command reads uncompressed, gzip and snappy files. It verifies the checksums and the tree structure,"
                     + " and checks the tree against the digests in the transaction log. It changes no files. Exit"
-                    + " codes: 0 no problems, 1 problems found, 2 invalid arguments.%n"
+                    + " codes: 0 no problems, 1 problems found, 2 invalid arguments or an unreadable file.%n"
         },
         footerHeading = "%nExamples:%n",
         footer = {

@@ -1,5 +1,6 @@
 package io.matriarch.cli.history;
 
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.admin.report.Progress;
 import io.matriarch.backup.archive.ArchiveException;
 import io.matriarch.backup.archive.Moment;
@@ -30,7 +31,6 @@ import java.util.concurrent.Callable;
 import org.apache.zookeeper.common.PathUtils;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -44,13 +44,15 @@ import picocli.CommandLine.Spec;
         sortOptions = false,
         description = {
             "List who changed a znode and its descendants, and when.%n",
-            "The command reads a backup or the data directory of a Matriarch or ZooKeeper server, which may be running."
+            "With an administrator's context, the command reads the logs of the running ensemble. With --from, it reads a"
+                    + " backup or the data directory of a Matriarch or ZooKeeper server, which may be running."
                     + " It changes nothing. It starts with a summary of the deletions and overwrites, each with the command that"
                     + " undoes it. Exit codes: 0 on"
-                    + " success, 1 if the history cannot be read, 2 for invalid arguments.%n"
+                    + " success, 1 if the history cannot be read, 2 for invalid arguments, or if nothing was found in a period with a gap.%n"
         },
         footerHeading = "%nExamples:%n",
         footer = {
+            "  matriarch history /app --context ensemble/admin",
             "  matriarch history /app --from /var/lib/matriarch --since '1h ago'",
             "  matriarch history /app/config --from /backup --diff",
             "  matriarch history /app --from /backup \\",
@@ -74,10 +76,9 @@ public final class HistoryCommand implements Callable<Integer> {
 
     @Option(
             names = "--from",
-            required = true,
             paramLabel = "DIR",
-            description = "A backup, a server's dataDir or its zoo.cfg.")
-    private Path source = Path.of("");
+            description = "A backup, a server's dataDir or its zoo.cfg (default: the files of the running leader).")
+    private @Nullable Path source;
 
     @Option(
             names = "--log-dir",
@@ -132,23 +133,31 @@ public final class HistoryCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         validatePath();
-        if (SourceConfig.isConfig(source) && !namesAdminPorts()) {
+        if (source == null) {
+            if (logDir != null || !connection.hasServers()) {
+                throw usage(
+                        logDir != null
+                                ? "--log-dir needs --from."
+                                : "Specify a running ensemble with --context or --servers, or a backup or dataDir with --from.");
+            }
+        } else if (SourceConfig.isConfig(source) && !namesAdminPorts()) {
             connection.worksOnConfig(source);
         } else {
             connection.worksOnFiles(List.of());
         }
         PrintWriter out = spec.commandLine().getOut();
         try {
-            new HistoryListing(settings(), sources(), this::sourcesOfMembers, output(out)).run();
-            return ExitCode.OK;
+            return new HistoryListing(settings(), sources(), this::sourcesOfMembers, output(out))
+                    .run()
+                    .exitCode();
         } catch (InvalidQueryException e) {
             throw usage(String.valueOf(e.getMessage()));
         } catch (IOException e) {
             note(
                     e instanceof ArchiveException || e.getClass() == IOException.class
                             ? String.valueOf(e.getMessage())
-                            : "cannot read " + source + ": " + e);
-            return ExitCode.SOFTWARE;
+                            : "cannot read " + (source == null ? "the history" : source) + ": " + e);
+            return Outcome.NOT_DONE.exitCode();
         } finally {
             out.flush();
         }

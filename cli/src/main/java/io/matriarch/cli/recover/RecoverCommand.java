@@ -1,5 +1,6 @@
 package io.matriarch.cli.recover;
 
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.backup.recover.QuorumRecovery;
 import io.matriarch.backup.recover.RecoverySettings;
 import io.matriarch.backup.recover.RefusedException;
@@ -19,7 +20,6 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -125,16 +125,18 @@ public final class RecoverCommand implements Callable<Integer> {
                             new RealFileSystem(),
                             new RecoveryPrinter(spec.commandLine().getOut(), err, notice))
                     .run();
-            return ExitCode.OK;
+            return Outcome.DONE.exitCode();
         } catch (RefusedException e) {
-            return fail(e.getMessage() + "\nNothing was changed.");
+            return fail(Outcome.NOT_DONE, e.getMessage() + "\nNothing was changed.");
         } catch (StorageException e) {
-            return fail(e.getMessage()
-                    + "\nThe recovery is incomplete, and no data was lost. Fix the cause and run the command again.");
+            return fail(
+                    Outcome.PARTLY_DONE,
+                    e.getMessage()
+                            + "\nThe recovery is incomplete, and no data was lost. Fix the cause and run the command again.");
         }
     }
 
-    private int fail(String message) {
+    private int fail(Outcome outcome, String message) {
         spec.commandLine().getOut().flush();
         ("matriarch recover: " + message)
                 .lines()
@@ -142,7 +144,7 @@ public final class RecoverCommand implements Callable<Integer> {
                         .getErr()
                         .println(line.startsWith("  matriarch ") ? line : Wrapping.atTerminal(line)));
         spec.commandLine().getErr().flush();
-        return ExitCode.SOFTWARE;
+        return outcome.exitCode();
     }
 
     private long seenEpoch() {

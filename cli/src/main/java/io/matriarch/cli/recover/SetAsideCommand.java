@@ -1,5 +1,6 @@
 package io.matriarch.cli.recover;
 
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.backup.recover.RefusedException;
 import io.matriarch.backup.recover.SetAside;
 import io.matriarch.cli.terminal.InterruptNotice;
@@ -13,7 +14,6 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -64,20 +64,22 @@ public final class SetAsideCommand implements Callable<Integer> {
         try (InterruptNotice notice = new InterruptNotice(NAME, err)) {
             new SetAside(config, zooCfg, new RealFileSystem(), new RecoveryPrinter(out, err, notice)).run(isDryRun);
             out.flush();
-            return ExitCode.OK;
+            return Outcome.DONE.exitCode();
         } catch (RefusedException e) {
-            return fail(String.valueOf(e.getMessage()), "Nothing was changed.");
+            return fail(Outcome.NOT_DONE, String.valueOf(e.getMessage()), "Nothing was changed.");
         } catch (IOException e) {
             return fail(
-                    "Cannot move the files: " + e + ". Check the disk's space and permissions.", SetAside.INCOMPLETE);
+                    Outcome.PARTLY_DONE,
+                    "Cannot move the files: " + e + ". Check the disk's space and permissions.",
+                    SetAside.INCOMPLETE);
         }
     }
 
-    private int fail(String problem, String state) {
+    private int fail(Outcome outcome, String problem, String state) {
         PrintWriter err = spec.commandLine().getErr();
         err.println(Wrapping.atTerminal(NAME + ": " + problem));
         err.println(state);
         err.flush();
-        return ExitCode.SOFTWARE;
+        return outcome.exitCode();
     }
 }

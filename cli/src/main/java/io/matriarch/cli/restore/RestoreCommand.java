@@ -1,10 +1,10 @@
 package io.matriarch.cli.restore;
 
 import io.matriarch.admin.report.LimitHints;
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.backup.archive.ArchiveException;
 import io.matriarch.backup.restore.Restore;
 import io.matriarch.backup.restore.RestoreException;
-import io.matriarch.backup.restore.RestoreOutput;
 import io.matriarch.backup.subtree.SubtreeException;
 import io.matriarch.cli.terminal.AnsiStyle;
 import io.matriarch.cli.terminal.InterruptNotice;
@@ -14,7 +14,6 @@ import java.io.PrintWriter;
 import java.nio.file.FileSystemException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
@@ -25,7 +24,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         customSynopsis = {
-            "matriarch restore PATH --from DIR --at WHEN --servers HOSTS",
+            "matriarch restore PATH [--from DIR] --at WHEN --servers HOSTS",
             "       matriarch restore --from DIR --at WHEN --servers HOSTS",
             "       matriarch restore --from DIR --at WHEN --data-dir NEW",
             "       matriarch restore --end-wait --servers HOSTS"
@@ -40,7 +39,8 @@ import picocli.CommandLine.Spec;
                     + " sessions expire, and the epoch rises, so zxids never repeat. The servers then accept no new session"
                     + " until old leases have run out: for the longest session timeout of an owner of an ephemeral znode, and with"
                     + " --data-dir for at least their maxSessionTimeout.%n",
-            "Without --yes, it only prints what would change. Exit codes: 0 done, 1 failed or incomplete, 2 invalid arguments."
+            "Without --yes, it only prints what would change. Exit codes: 0 done, 1 failed or incomplete, 2 invalid arguments"
+                    + " or an unknown outcome, as when a znode is unreadable or a reply is lost."
         },
         optionListHeading = "%nOptions:%n",
         footerHeading = "%nExamples:%n",
@@ -58,6 +58,7 @@ import picocli.CommandLine.Spec;
             "%nRestoring a subtree:",
             "- The command uses client requests, so watches fire, and ACLs and quotas apply. It also"
                     + " creates missing ancestors.",
+            "- It refuses a target at which other applications could read a private subtree.",
             "- It is not atomic. After an interruption, run it again with the same zxid and credentials.",
             "- If a client changes a znode meanwhile, that change stays, and the command exits with 1.",
             "- It restores data, ACLs, and container and TTL types, but not ephemeral znodes, stat fields"
@@ -84,13 +85,14 @@ public final class RestoreCommand implements Callable<Integer> {
         options.validate();
         PrintWriter err = spec.commandLine().getErr();
         InterruptNotice notice = new InterruptNotice("matriarch restore", err);
-        RestoreOutput output = new RestorePrinter(
+        RestorePrinter output = new RestorePrinter(
                 spec.commandLine().getOut(),
                 new ProgressLine(err, AnsiStyle.isTerminal()),
                 notice,
                 options.isVerbose,
                 options.suggestions());
         String problem;
+        Outcome outcome;
         try (notice) {
             if (options.endsWait) {
                 Restore.endWait(options.target(), options.isConfirmed, output);
@@ -108,19 +110,25 @@ public final class RestoreCommand implements Callable<Integer> {
                                 ? "end a wait."
                                 : replacesAll ? "REPLACE THE WHOLE DATABASE." : "restore."));
             }
-            return ExitCode.OK;
-        } catch (RestoreException | ArchiveException | SubtreeException e) {
+            return Outcome.DONE.exitCode();
+        } catch (RestoreException e) {
             problem = e.getMessage();
+            outcome = e.outcome();
+        } catch (ArchiveException | SubtreeException e) {
+            problem = e.getMessage();
+            outcome = output.outcomeOfFailure();
         } catch (IOException e) {
+            outcome = output.outcomeOfFailure();
             // The message of a file system error is often just a path.
             problem = (e instanceof FileSystemException ? e.toString() : String.valueOf(e.getMessage()))
                             .replaceFirst("\\.?$", ". ")
                     + notice.state();
         } catch (OutOfMemoryError e) {
+            outcome = output.outcomeOfFailure();
             problem = LimitHints.outOfMemory() + "\n" + notice.state();
         }
         output.progress().clear();
         err.println("matriarch restore: " + options.suggestions().complete(String.valueOf(problem)));
-        return ExitCode.SOFTWARE;
+        return outcome.exitCode();
     }
 }

@@ -42,8 +42,9 @@ final class RestoreOptions {
     @Option(
             names = "--from",
             paramLabel = "DIR",
-            description = "A backup, or the dataDir or zoo.cfg of a running or stopped server.")
-    private Path from = Path.of("");
+            description = "A backup, or the dataDir or zoo.cfg of a running or stopped server. With PATH and an"
+                    + " administrator's context, the default is the files of the running leader.")
+    private @Nullable Path from;
 
     @Option(names = "--log-dir", paramLabel = "DIR", description = "The server's dataLogDir, if --from is its dataDir.")
     private @Nullable Path logDir;
@@ -205,7 +206,7 @@ final class RestoreOptions {
                     require(!given.hasMatchedOption(option), option + " does not apply to --end-wait; remove it"));
             require(path == null, "PATH does not apply to --end-wait; remove it");
         } else {
-            require(given.hasMatchedOption("--from"), "Missing required option: '--from=DIR'");
+            require(from != null || (path != null && logDir == null), "Missing required option: '--from=DIR'");
             require((at == null) != (before == null), "give either --at or --before");
         }
         require(
@@ -218,8 +219,8 @@ final class RestoreOptions {
         require(path == null || !skipsWait, "--no-wait applies only to the whole database; remove it or --path");
         require(path == null || epoch == null, "--epoch applies only to the whole database; remove it or --path");
         require(
-                adminUrls.isEmpty() || (path == null && dataDir == null),
-                "--admin applies only to --servers without --path");
+                adminUrls.isEmpty() || from == null || (path == null && dataDir == null),
+                "--admin applies only to --servers without --path, or without --from");
         require(
                 timeoutMillis >= 1 && timeoutMillis <= MAX_TIMEOUT_MILLIS,
                 "--timeout must be between 1ms and " + TimeSpan.format(MAX_TIMEOUT_MILLIS) + ", not "

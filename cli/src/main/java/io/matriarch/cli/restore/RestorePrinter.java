@@ -1,5 +1,6 @@
 package io.matriarch.cli.restore;
 
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.admin.report.Progress;
 import io.matriarch.admin.report.SuggestedCommands;
 import io.matriarch.backup.restore.RestoreOutput;
@@ -16,6 +17,7 @@ final class RestorePrinter implements RestoreOutput {
     private final InterruptNotice notice;
     private final boolean listsAll;
     private final SuggestedCommands commands;
+    private volatile boolean hasBegun;
 
     RestorePrinter(
             PrintWriter out, Progress progress, InterruptNotice notice, boolean listsAll, SuggestedCommands commands) {
@@ -46,6 +48,12 @@ final class RestorePrinter implements RestoreOutput {
     @Override
     public void enter(String state) throws InterruptedException {
         notice.enter(commands.complete(state));
+        hasBegun = true;
+    }
+
+    /** Returns the outcome of a run that an unexpected error has ended. */
+    Outcome outcomeOfFailure() {
+        return hasBegun ? Outcome.UNKNOWN : Outcome.NOT_DONE;
     }
 
     /** Prints a heading with the number of items, and the first items. Prints nothing if there are none. */

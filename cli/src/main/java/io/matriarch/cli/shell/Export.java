@@ -1,6 +1,7 @@
 package io.matriarch.cli.shell;
 
 import io.matriarch.admin.connection.BufferLimit;
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.backup.transfer.SubtreeExport;
 import io.matriarch.storage.TextFiles;
 import java.io.IOException;
@@ -38,21 +39,26 @@ final class Export implements Verb {
         if (file.toString().equals("-") || (exists && !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))) {
             throw ShellException.usage("export: '" + file + "' is not a regular file; name a file such as app.json");
         } else if (exists && !overwrites) {
-            throw ShellException.failed("FILE_EXISTS", file + " already exists; use -o to overwrite it");
+            throw ShellException.failed(
+                    Outcome.NOT_DONE, "FILE_EXISTS", file + " already exists; use -o to overwrite it");
         }
         SubtreeExport.Result result;
         try {
             result = SubtreeExport.run(
-                    shell.session().standardClient(), shell.session().servers(), root, file);
+                    shell.session().standardClient(), shell.session().policy(), root, file);
         } catch (KeeperException.ConnectionLossException e) {
             String size = BufferLimit.explainLostRead(
                     shell.session().standardClient(), Objects.requireNonNullElse(e.getPath(), root));
             throw ShellException.failed(
+                    Outcome.NOT_DONE,
                     e.code().name(),
                     "Connection lost repeatedly at " + e.getPath() + "; "
                             + (size == null ? "check the servers" : size));
+        } catch (KeeperException e) {
+            throw ErrorMessages.ofCommand("export", e, root).with(Outcome.NOT_DONE);
         } catch (IOException e) {
             throw ShellException.failed(
+                    Outcome.NOT_DONE,
                     "FILE",
                     "Cannot write " + file + ": " + TextFiles.describeReadError(e)
                             + "; check that its directory exists, is writable and has free space");
@@ -65,6 +71,7 @@ final class Export implements Verb {
         fields.put("znodes", exported);
         fields.put("skippedEphemerals", ephemeral);
         fields.put("maskedAcls", masked);
+        fields.put(Outcome.FIELD, Outcome.DONE.id());
         shell.screen()
                 .printResult(
                         "Exported " + root + " to " + file + ": " + exported + (exported == 1 ? " znode" : " znodes")

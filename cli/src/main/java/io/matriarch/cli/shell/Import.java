@@ -1,5 +1,6 @@
 package io.matriarch.cli.shell;
 
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.admin.report.Progress;
 import io.matriarch.admin.znode.ZnodeCommandException;
 import io.matriarch.backup.subtree.InvalidSubtreeException;
@@ -68,43 +69,62 @@ final class Import implements Verb {
             SubtreeImport.Result result = SubtreeImport.run(
                     settings,
                     client,
+                    shell.session().policy(),
                     shell.session().bufferLimit(),
                     progress,
                     e -> ErrorMessages.ofCommand("import", e, "").text());
             progress.clear();
-            print(shell.screen(), result.target(), result.plan());
-            result.remarks().stream().map(shell.screen()::safe).forEach(shell.screen()::remark);
+            report(shell.screen(), result);
         } catch (InterruptedIOException e) {
-            throw ShellException.failed("INTERRUPTED", String.valueOf(e.getMessage()));
+            throw ShellException.failed(Outcome.UNKNOWN, "INTERRUPTED", String.valueOf(e.getMessage()));
         } catch (SubtreeException e) {
-            throw ShellException.failed(e.code().name(), String.valueOf(e.getMessage()));
+            throw ShellException.failed(e.outcome(), e.code().name(), String.valueOf(e.getMessage()));
         } catch (InvalidSubtreeException e) {
-            throw ShellException.failed("INVALID_FILE", shell.screen().safe(String.valueOf(e.getMessage())));
+            throw ShellException.failed(
+                    Outcome.NOT_DONE, "INVALID_FILE", shell.screen().safe(String.valueOf(e.getMessage())));
         } catch (IOException e) {
-            throw ShellException.failed("FILE", "Cannot read " + file + ": " + TextFiles.describeReadError(e));
+            throw ShellException.failed(
+                    Outcome.NOT_DONE, "FILE", "Cannot read " + file + ": " + TextFiles.describeReadError(e));
         } finally {
             progress.clear();
         }
     }
 
-    private void print(Screen screen, String path, SubtreePlan plan) {
+    private void report(Screen screen, SubtreeImport.Result result) throws ShellException {
+        String path = result.target();
+        SubtreePlan plan = result.plan();
+        Outcome outcome = result.outcome();
         Map<String, Long> counts = new LinkedHashMap<>();
         counts.put("created", (long) plan.creates.size());
         counts.put("unchanged", plan.unchanged);
         counts.put("overwritten", plan.overwritten);
         counts.put("kept", (long) plan.keptChanged.size());
         counts.put("unreadable", (long) plan.unreadable.size());
-        StringBuilder text = new StringBuilder(isDryRun ? "Would import " : "Imported ").append(screen.safe(path));
+        StringBuilder text = new StringBuilder(
+                        isDryRun
+                                ? "Would import "
+                                : outcome == Outcome.DONE ? "Imported " : "Did not finish importing ")
+                .append(screen.safe(path));
         counts.forEach((what, count) -> text.append(
                 what.equals("created") ? ": " + count + " created" : count == 0 ? "" : ", " + count + " " + what));
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("imported", path);
         fields.put("dryRun", isDryRun);
         fields.putAll(counts);
+        fields.put(Outcome.FIELD, outcome.id());
         screen.printResult(text.toString(), fields);
-        if (!plan.unreadable.isEmpty()) {
-            screen.remark(
-                    "Unreadable znodes already exist, and their ACL prevents a comparison with the file. Import leaves them alone.");
+        result.remarks().stream().map(screen::safe).forEach(screen::remark);
+        if (outcome == Outcome.UNKNOWN) {
+            throw ShellException.failed(
+                    outcome,
+                    "NOAUTH",
+                    "It is unknown whether " + screen.safe(plan.unreadable.getFirst())
+                            + " exists and matches the file, because this identity may not read it. Use the context of its owner or of an administrator.");
+        } else if (outcome != Outcome.DONE) {
+            throw ShellException.failed(
+                    outcome,
+                    "COUNTERS",
+                    "The znodes were imported, but some sequence counters could not be advanced. Run the import again as an administrator.");
         }
     }
 }

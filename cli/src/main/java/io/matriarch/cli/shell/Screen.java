@@ -1,5 +1,6 @@
 package io.matriarch.cli.shell;
 
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.admin.report.Progress;
 import io.matriarch.cli.terminal.AnsiStyle;
 import io.matriarch.cli.terminal.ProgressLine;
@@ -89,10 +90,18 @@ final class Screen {
     }
 
     /** Prints an error to standard error. */
-    synchronized void failed(String kind, String text) {
+    void failed(String kind, String text) {
+        failed(kind, null, text);
+    }
+
+    /** Like {@link #failed(String, String)}, for a command that may report an outcome. */
+    synchronized void failed(String kind, @Nullable Outcome outcome, String text) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("error", kind);
         fields.put("message", text);
+        if (outcome != null) {
+            fields.put(Outcome.FIELD, outcome.id());
+        }
         err.println(isJson() ? json(fields) : ink(AnsiStyle.BAD, Wrapping.atTerminal(text)));
         err.flush();
     }

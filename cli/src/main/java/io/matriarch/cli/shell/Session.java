@@ -6,7 +6,9 @@ import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.admin.znode.ReplaceableSession;
 import io.matriarch.admin.znode.ReplaceableSession.ConnectOptions;
 import io.matriarch.admin.znode.ZnodeCommandException;
+import io.matriarch.backup.transfer.LivePolicy;
 import io.matriarch.wire.text.Hex;
+import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -18,12 +20,14 @@ import org.jspecify.annotations.Nullable;
 /** The shell's current ZooKeeper session. Prints its events. */
 final class Session implements AutoCloseable, ReplaceableSession.Listener {
     private final Screen screen;
+    private final ClientAccess access;
     private final ReplaceableSession session;
     private @Nullable ZooKeeper borrowed;
     private volatile boolean printsWatches = true;
 
     Session(Screen screen, ConnectOptions terms, String servers) {
         this.screen = screen;
+        this.access = terms.access();
         this.session = new ReplaceableSession(terms, servers, this);
     }
 
@@ -43,6 +47,15 @@ final class Session implements AutoCloseable, ReplaceableSession.Listener {
 
     BufferLimit bufferLimit() throws ShellException {
         return new BufferLimit(standardClient().getClientConfig(), servers());
+    }
+
+    /** Reads the isolation policy, which decides who could read a copy. */
+    LivePolicy policy() throws ShellException, KeeperException, InterruptedException {
+        try {
+            return LivePolicy.read(standardClient(), servers(), access);
+        } catch (IOException e) {
+            throw ShellException.failed("CONNECTIONLOSS", "Cannot read the isolation policy: " + e.getMessage());
+        }
     }
 
     String servers() {

@@ -149,11 +149,12 @@ final class Shell {
     int failed(ShellException e, String where) {
         screen.failed(
                 e.kind(),
+                e.outcome(),
                 where
                         + (connection == null
                                 ? e.text()
                                 : connection.suggestions().complete(e.text())));
-        return e.isUsage() ? USAGE : FAILED;
+        return e.status();
     }
 
     private void run(List<String> words) throws ShellException, InterruptedException {

@@ -2,9 +2,11 @@ package io.matriarch.cli.shell;
 
 import io.matriarch.admin.batch.SubtreeDeletion;
 import io.matriarch.admin.batch.SubtreeSizes;
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.admin.report.Progress;
 import io.matriarch.admin.znode.ZnodeCommandException;
 import io.matriarch.admin.znode.ZnodeTrees;
+import io.matriarch.backup.subtree.LiveTree;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -32,11 +34,21 @@ final class SubtreeCommands {
                 throw ShellException.usage(
                         "deleteall: the batch size must be between 1 and " + MAX_BATCH + ", not " + batch);
             }
-            OptionalInt atomically = ZnodeTrees.tryDelete(shell.zooKeeper(), path);
+            OptionalInt atomically;
+            try {
+                atomically = ZnodeTrees.tryDelete(shell.zooKeeper(), path);
+            } catch (KeeperException e) {
+                throw ErrorMessages.of(e, path).with(outcomeOf(e, 0));
+            }
             long deleted = atomically.isPresent()
                     ? atomically.getAsInt()
                     : drain(shell.zooKeeper(), shell.screen(), path, batch);
-            shell.screen().printResult("", Map.of("deleted", path, "znodes", deleted));
+            shell.screen()
+                    .printResult("", Map.of("deleted", path, "znodes", deleted, Outcome.FIELD, Outcome.DONE.id()));
+        }
+
+        private static Outcome outcomeOf(KeeperException e, long deleted) {
+            return LiveTree.isLost(e.code()) ? Outcome.UNKNOWN : deleted > 0 ? Outcome.PARTLY_DONE : Outcome.NOT_DONE;
         }
 
         /** Deletes the subtree in several transactions, and returns the number of znodes. */
@@ -57,7 +69,7 @@ final class SubtreeCommands {
                 deletion.run();
                 return deletion.deleted();
             } catch (KeeperException e) {
-                throw ErrorMessages.ofDeletion(e, path, deletion.deleted());
+                throw ErrorMessages.ofDeletion(e, path, deletion.deleted()).with(outcomeOf(e, deletion.deleted()));
             } finally {
                 progress.clear();
             }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.backup.agent.ScriptedHistory;
 import io.matriarch.backup.agent.TestDisk;
+import io.matriarch.backup.archive.Archive;
 import io.matriarch.backup.archive.BackupManifest;
 import io.matriarch.junit.VerifyTier;
 import java.io.IOException;
@@ -84,6 +85,21 @@ class BackupInspectionTest {
             assertThat(expect(isRedundant ? 0 : 1, "--verify", root)).contains(name);
             Files.write(file, intact);
         }
+    }
+
+    /** The writer creates a marker only hourly, so the newest records of a running backup usually have none. */
+    @ParameterizedTest
+    @CsvSource({"--verify", "--list"})
+    void logThatLostRecordsAfterTheLastMarker_isIncompleteButStillOpens(String option) throws Exception {
+        Files.delete(root.resolve("version-2/complete.300000004"));
+        Path log = root.resolve("version-2").resolve(manifest.logs().getLast().name());
+        byte[] intact = Files.readAllBytes(log);
+        Files.write(log, Arrays.copyOf(intact, intact.length - recordBytes()));
+
+        assertThat(expect(1, option, root, "--json"))
+                .contains("incomplete", "0x300000004", "\"outcome\":\"not_done\"")
+                .doesNotContain("verified");
+        assertThat(Archive.open(root).ranges().getLast().last()).hasToString("0x300000003");
     }
 
     private int recordBytes() {

@@ -47,6 +47,11 @@ final class Restores {
             return this;
         }
 
+        void unknownWith(String... facts) {
+            assertThat(exit).as(text).isEqualTo(2);
+            assertThat(text).contains("unknown").contains(facts);
+        }
+
         void failedWith(String... facts) {
             assertThat(exit).as(text).isEqualTo(1);
             assertThat(text).contains(facts);

@@ -275,7 +275,13 @@ class SubtreeRestoreTest {
                         .as("killed at write %d", fatal)
                         .isNotIn(0, 1, 2);
             }
-            restoreApp(point, "--yes", auth).succeeded();
+            Restores.Outcome again = restoreApp(point, "--yes", auth);
+            // The znodes that already have their final ACL are unreadable for this caller.
+            if (again.text().contains("Unknown whether")) {
+                again.unknownWith("may not read /app");
+            } else {
+                again.succeeded();
+            }
             assertThat(dump(client, "/app")).as("killed at write %d", fatal).isEqualTo(saved);
             deleteAll("/app");
         }

@@ -343,7 +343,7 @@ class UndoTest {
         if (cut == Cut.REQUEST) {
             outcome.succeeded();
         } else if (outcome.exit() != 0) {
-            outcome.failedWith("/app/item-0000000001: ", "reply was lost");
+            outcome.unknownWith("/app/item-0000000001: ", "reply was lost");
             undo(command).succeeded();
         }
         taken.addAll(items());

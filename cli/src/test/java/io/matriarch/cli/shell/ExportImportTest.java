@@ -10,7 +10,9 @@ import io.matriarch.admin.znode.ReplaceableSession.ConnectOptions;
 import io.matriarch.backup.subtree.SubtreeException;
 import io.matriarch.backup.transfer.ImportSettings;
 import io.matriarch.backup.transfer.ImportSettings.OnDifference;
+import io.matriarch.backup.transfer.LivePolicy;
 import io.matriarch.backup.transfer.SubtreeImport;
+import io.matriarch.core.isolation.IsolationPolicy;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.testkit.TestServer;
 import io.matriarch.testkit.junit.Matriarch;
@@ -214,6 +216,7 @@ class ExportImportTest {
             SubtreeImport.run(
                     new ImportSettings(file, null, null, OnDifference.FAIL, false, false),
                     client,
+                    new LivePolicy(null, IsolationPolicy.EMPTY),
                     new BufferLimit(client.getClientConfig(), servers),
                     Progress.NONE,
                     KeeperException::toString);
