@@ -21,6 +21,7 @@ import java.util.Objects;
 /** A private, temporary copy of a running server's snapshots and logs. It is the source of a command that has no {@code --from}. */
 public final class ServerHistory implements Closeable {
     private static final int TIMEOUT_MILLIS = 30_000;
+    private static final int DISCOVERY_ATTEMPTS = 5;
     private static final String OTHER_SOURCE =
             "\nUse an administrator's context, such as ensemble/admin. Or specify a backup,"
                     + " a server's dataDir or its zoo.cfg with --from.";
@@ -44,7 +45,12 @@ public final class ServerHistory implements Closeable {
      */
     public static ServerHistory download(
             List<Address> servers, List<URI> adminUrls, ClientAccess access, Progress progress) throws IOException {
-        Offer offer = choose(AdminPorts.of(adminUrls, servers, access), new Network(null, TIMEOUT_MILLIS, access));
+        List<AdminUrl> urls = List.of();
+        // The discovery has a short timeout, which the first TLS handshake of a JVM can exceed on a busy machine.
+        for (int attempt = 0; attempt < DISCOVERY_ATTEMPTS && urls.isEmpty(); attempt++) {
+            urls = AdminPorts.of(adminUrls, servers, access);
+        }
+        Offer offer = choose(urls, new Network(null, TIMEOUT_MILLIS, access));
         ServerHistory history = new ServerHistory(offer.server());
         try {
             offer.files().download(history.directory, progress);
