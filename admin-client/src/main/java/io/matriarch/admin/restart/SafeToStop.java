@@ -145,7 +145,9 @@ public record SafeToStop(Outcome outcome, String reason) {
     public static long lag(ServerReport leader, ServerReport server) {
         if (leader.zxid().epoch() > server.zxid().epoch()) {
             // A server that has joined the leader's epoch has all transactions of earlier epochs.
-            return server.epoch() >= leader.epoch() ? leader.zxid().counter() : Long.MAX_VALUE;
+            // ZooKeeper reports no epoch, but a session that it has opened was committed by the leader.
+            boolean hasJoined = server.epoch() >= leader.epoch() || server.view().sessionId() != 0;
+            return hasJoined ? leader.zxid().counter() : Long.MAX_VALUE;
         }
         return Math.max(0, leader.zxid().value() - server.zxid().value());
     }

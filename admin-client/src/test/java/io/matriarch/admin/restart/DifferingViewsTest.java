@@ -65,6 +65,17 @@ class DifferingViewsTest {
                 .isEqualTo(Outcome.UNKNOWN);
     }
 
+    /** ZooKeeper's follower reports the zxid of its last transaction, and its leader the start of the epoch. */
+    @Test
+    void zooKeeperFollowerThatHasOpenedASession_isInTheLeadersEpoch() {
+        ServerReport leader = apache(3, PeerState.LEADING, "3.9.5", 0x1_0000_0000L);
+        ServerReport follower = apache(1, PeerState.FOLLOWING, "3.9.5", 0);
+
+        assertThat(SafeToStop.lag(leader, follower)).isEqualTo(Long.MAX_VALUE);
+        assertThat(SafeToStop.lag(leader, follower.withView(new OwnView(EnsembleId.NONE, null, 1L << 56))))
+                .isZero();
+    }
+
     /** They may be three of five. */
     @Test
     void listedServersWithoutAMembership_areNotAssumedToBeAll() {
