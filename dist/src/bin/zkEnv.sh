@@ -74,6 +74,39 @@ export SERVER_JVMFLAGS CLIENT_JVMFLAGS
 # zoo_value KEY [FILE]: prints the value of KEY, a regular expression, from FILE or zoo.cfg.
 # As in any properties file, the separator is '=', ':' or whitespace, and a backslash escapes punctuation.
 zoo_value() {
-    sed -nE "s/^[[:space:]]*$1([[:space:]]*[=:]|[[:space:]])[[:space:]]*//p" "${2:-$ZOOCFG}" 2> /dev/null |
-        sed -n '$ { s/[[:space:]]*$//; s/\\\([^[:alnum:]]\)/\1/g; p; }'
+    LC_ALL=C sed -nE "s/^[[:space:]]*$1([[:space:]]*[=:]|[[:space:]])[[:space:]]*//p" "${2:-$ZOOCFG}" 2> /dev/null |
+        LC_ALL=C sed -n '$ { s/[[:space:]]*$//; p; }' | zoo_decode
+}
+
+# Converts a value with escapes or Latin-1 characters to UTF-8. Most values need no awk, which a small image may lack.
+zoo_decode() {
+    IFS= read -r zoo_text || return 0
+    if [ -z "$(printf %s "$zoo_text" | LC_ALL=C sed 's/\\u/\t/g' | LC_ALL=C tr -d ' -~')" ] || ! command -v awk > /dev/null; then
+        printf '%s\n' "$zoo_text" | sed 's/\\\([^[:alnum:]]\)/\1/g'
+        return
+    fi
+    printf '%s\n' "$zoo_text" | LC_ALL=C awk 'function utf8(c) {
+            if (c < 128) return sprintf("%c", c)
+            if (c < 2048) return sprintf("%c", 192 + int(c / 64)) more(c)
+            if (c < 65536) return sprintf("%c", 224 + int(c / 4096)) more(c / 64) more(c)
+            return sprintf("%c", 240 + int(c / 262144)) more(c / 4096) more(c / 64) more(c)
+        }
+        function more(c) { return sprintf("%c", 128 + int(c) % 64) }
+        BEGIN { for (i = 128; i < 256; i++) high[sprintf("%c", i)] = i }
+        {
+            rest = $0
+            gsub("[\302-\364][\200-\277]+", "", rest)
+            is_latin = rest ~ "[\200-\377]"
+            for (i = 1; i <= length($0); i++) {
+                c = substr($0, i, 1)
+                if (c == "\\" && substr($0, i + 1, 1) == "u") {
+                    for (n = j = 0; j < 4; j++) n = n * 16 + index("123456789abcdef", tolower(substr($0, i + 2 + j, 1)))
+                    i += 5
+                    if (n >= 55296 && n < 56320) first = n
+                    else printf "%s", utf8(n >= 56320 && n < 57344 ? 65536 + (first - 55296) * 1024 + n - 56320 : n)
+                } else if (c == "\\" && substr($0, i + 1, 1) !~ /[A-Za-z0-9]/) printf "%s", substr($0, ++i, 1)
+                else printf "%s", (is_latin && (c in high) ? utf8(high[c]) : c)
+            }
+            print ""
+        }'
 }
