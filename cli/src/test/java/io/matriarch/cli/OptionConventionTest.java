@@ -52,7 +52,7 @@ class OptionConventionTest {
 
     /** The subcommands that need no --json. A top-level command declares this with {@link Trait#NO_JSON}. */
     private static final String WITHOUT_REPORT =
-            "matriarch (app (add|grant|revoke)|certs (renew|rotate)|member .*|context (add|use|remove)|ensemble (rolling-restart|transfer-leader))";
+            "matriarch (app (add|grant|revoke|remove)|certs (renew|rotate)|member .*|context (add|use|remove)|ensemble (rolling-restart|transfer-leader))";
 
     private static final List<CommandSpec> COMMANDS =
             withSubcommands(Main.commandLine()).toList();

@@ -56,6 +56,7 @@ final class Inventory {
         routes.addAll(find("admin ", read(SERVER + "admin/AdminPort.java"), "case \"(/[^\"]*)\""));
         constant("admin.DatabaseCommands", "NAMES").forEach(name -> routes.add("admin /commands/" + name));
         constant("admin.ShedCommand", "NAMES").forEach(name -> routes.add("admin /commands/" + name));
+        constant("admin.SessionCloseCommand", "NAMES").forEach(name -> routes.add("admin /commands/" + name));
         var names = ReflectionSupport.findMethod(serverClass("admin.Commands"), "names")
                 .orElseThrow();
         ((List<?>) ReflectionSupport.invokeMethod(names, null)).forEach(name -> routes.add("admin /commands/" + name));

@@ -256,6 +256,17 @@ class SecuredAccessMatrix extends SecuredFixture {
     }
 
     @Test
+    void onlyAdministratorsCloseSessions() throws Exception {
+        try (RawClient client = owner.connect(1)) {
+            String session = "0x" + Long.toHexString(client.getSessionId());
+            String url = ensemble.adminUrl(1) + "/commands/close_session?id=" + session;
+            stranger.send("POST", url, "").assertRefused();
+            owner.send("POST", url, "").assertRefused();
+            admin.send("POST", url, "").ok();
+        }
+    }
+
+    @Test
     void onlyAdministratorsShedConnections() throws Exception {
         String url = ensemble.adminUrl(1) + "/commands/shed_connections";
         String body = "{\"percentage\":0}";

@@ -43,6 +43,7 @@ class SecuredCommandsMatrix extends SecuredFixture {
     @Covers("command {0}")
     @CsvSource(delimiter = '|', textBlock = """
             ensemble top          | --sort watches | /app/hidden-name
+            ensemble sessions     | --limit 1000   | The ensemble has
             ensemble verify       | --full         | equal at zxid
             explain               | --last 1       | poch
             """)
@@ -422,6 +423,7 @@ class SecuredCommandsMatrix extends SecuredFixture {
             /commands/server_stats                   | node_count
             /commands/session_history?id=0x1         | absent
             /commands/session_record                 | session_record
+            /commands/sessions                       | ephemerals
             /commands/set_trace_mask?traceMask=123   | 123
             /commands/snapshot                       | hidden-data
             /commands/stat_reset                     | stat_reset
@@ -442,6 +444,19 @@ class SecuredCommandsMatrix extends SecuredFixture {
             assertThat(admin.get(ensemble.adminUrl(leader) + route).ok())
                     .contains(fact)
                     .doesNotContainPattern("\"error\" ?: ?\"");
+        }
+    }
+
+    @Test
+    @Covers({"command ensemble close-session", "admin /commands/close_session"})
+    void closeSession() throws Exception {
+        String path = newSubtree() + "/leaked";
+        try (RawClient client = owner.connect()) {
+            client.create(path, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+            String session = "0x" + Long.toHexString(client.getSessionId());
+            assertThat(admin.run("ensemble close-session --timeout 60s", session))
+                    .contains("Closed session " + session, "1 ephemeral znode");
+            assertThat(ensemble.read(path)).isNull();
         }
     }
 

@@ -47,6 +47,7 @@ class SecuredCoverageTest {
             "app add",
             "app grant",
             "app revoke",
+            "app remove",
             "app list",
             "certs status",
             "certs renew",
