@@ -239,6 +239,7 @@ class SecuredAccessMatrix extends SecuredFixture {
     @ValueSource(
             strings = {
                 "snapshot",
+                "history_files",
                 "session_record",
                 "environment",
                 "system_properties",

@@ -413,6 +413,7 @@ class SecuredCommandsMatrix extends SecuredFixture {
             /commands/get_trace_mask                 | tracemask
             /commands/hash                           | digests
             /commands/initial_configuration          | reconfigEnabled
+            /commands/history_files                  | log.
             /commands/is_read_only                   | false
             /commands/last_snapshot                  | zxid
             /commands/leader                         | leader_id
