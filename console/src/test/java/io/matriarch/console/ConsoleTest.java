@@ -289,7 +289,7 @@ class ConsoleTest {
         JsonNode played = console.get(query);
         assertThat(played.path("complete").asBoolean()).isTrue();
         assertThat(played.path("elections").get(0).path("say").asString())
-                .isEqualTo("Server 4 leads because server 5 was killed.");
+                .isEqualTo("Server 4 became the leader because server 5 was killed.");
         assertThat(console.get(query)).isEqualTo(played);
         assertThat(console.get("playground?happenings=kill-6-1").path("error").asString())
                 .isEqualTo("BAD_REQUEST");

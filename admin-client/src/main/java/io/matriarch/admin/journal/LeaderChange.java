@@ -45,15 +45,15 @@ record LeaderChange(@Nullable Long before, @Nullable Long leader, String how) {
         return how.equals("killed") || how.equals("silent") || how.equals("lost");
     }
 
-    /** Returns a headline that names the leader and the cause of the change. */
+    /** Returns a headline that names the winner and the cause. It is in the past tense, because the winner may have failed since. */
     String describe(Election election) {
         if (election.establishedMicros() == null) {
             return "No leader has been elected yet.";
         }
         String who = leader == null ? "A server" : "Server " + leader;
         return before == null
-                ? who + " has been the leader since startup."
-                : who + " leads because server " + before + " "
+                ? who + " became the leader at startup."
+                : who + " became the leader because server " + before + " "
                         + switch (how) {
                             case "killed", "lost", "stopped" -> "was " + how;
                             case "silent" -> "stopped responding";
@@ -72,7 +72,7 @@ record LeaderChange(@Nullable Long before, @Nullable Long leader, String how) {
         } else if (election.isSuccession()) {
             return "The previous leader chose it, so no election was needed.";
         }
-        String reason = leader == null ? "a quorum voted for it" : WhyLeads.reason(election, leader);
+        String reason = leader == null ? "a quorum voted for it" : WhyLeads.pastReason(election, leader);
         return reason.substring(0, 1).toUpperCase(Locale.ROOT) + reason.substring(1) + ".";
     }
 }

@@ -25,11 +25,15 @@ public final class WhyLeads {
                     + (before == null ? "the previous leader" : "server " + before)
                     + " transferred leadership to it.");
         }
-        return Optional.of("Server " + leader + " leads because " + reason(election, leader)
+        return Optional.of("Server " + leader + " leads because " + reason(election, leader, false)
                 + (before == null || before.equals(leader) ? "." : "; server " + before + " was the previous leader."));
     }
 
-    static String reason(Election election, long leader) {
+    static String pastReason(Election election, long leader) {
+        return reason(election, leader, true);
+    }
+
+    private static String reason(Election election, long leader, boolean isPast) {
         TraceEvent.Vote winner = election.winner();
         int older = 0;
         int equal = 0;
@@ -48,11 +52,14 @@ public final class WhyLeads {
         if (older == 0 && equal == 0) {
             return "a quorum voted for it";
         } else if (older == 0) {
-            return "all servers that voted have the same history, and its id is the highest";
+            return isPast
+                    ? "all servers that voted had the same history, and its id was the highest"
+                    : "all servers that voted have the same history, and its id is the highest";
         }
-        return equal == 0
-                ? "it has the newest history of all servers that voted"
-                : "it has the highest id among the servers that voted with the newest history";
+        return (isPast ? "it had " : "it has ")
+                + (equal == 0
+                        ? "the newest history of all servers that voted"
+                        : "the highest id among the servers that voted with the newest history");
     }
 
     /** Returns a server's initial vote for itself, as cast by that server or received by another, or null. */
