@@ -190,6 +190,7 @@ const CASES = {
     await page.shows('Done.');
     await page.click('Close');
     await page.shows('The last run failed with exit code 1.');
+    await page.shows('Schedule: 0 3 1 1 * (');
     assert.match(await page.text(), /Next run: \d{4}-\d\d-\d\d \d\d:\d\d:00 UTC\./);
     assert.equal(await page.evaluate("document.querySelectorAll('.job-runs .failed .icon-bad').length"), 1);
   },
@@ -249,7 +250,8 @@ const CASES = {
     ensemble.start(leader - 1);
     await page.shows(`because server ${leader} `);
     await page.open(link);
-    await page.shows(`because server ${leader} `);
+    await page.shows(`became the leader because server ${leader} `);
+    assert.doesNotMatch(await page.evaluate("document.querySelector('#view h1').innerText"), /\b(leads|has|have|is)\b/);
   },
 };
 

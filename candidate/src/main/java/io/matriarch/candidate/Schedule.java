@@ -1,6 +1,7 @@
 package io.matriarch.candidate;
 
 import io.matriarch.candidate.internal.job.Cron;
+import io.matriarch.candidate.internal.job.FixedRate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -23,8 +24,7 @@ public interface Schedule {
             throw new IllegalArgumentException(
                     "Invalid period " + period + ": expected 1 to Long.MAX_VALUE milliseconds.");
         }
-        long millis = period.toMillis();
-        return after -> Instant.ofEpochMilli(Math.floorDiv(after.toEpochMilli(), millis) * millis + millis);
+        return new FixedRate(period.toMillis());
     }
 
     /**

@@ -380,5 +380,7 @@ class JobRecoveryTest extends TwoSessions {
         assertThat(nextRun()).isEqualTo(now);
         assertThat(new String(operator.getData(PATH + "/zone", false, null), StandardCharsets.UTF_8))
                 .isEqualTo((isNamed ? host : other).getId());
+        assertThat(new String(operator.getData(PATH + "/schedule", false, null), StandardCharsets.UTF_8))
+                .isEqualTo(atThree + " (" + (isNamed ? host : other).getId() + ")");
     }
 }

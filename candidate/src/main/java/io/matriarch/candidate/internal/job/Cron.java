@@ -71,6 +71,10 @@ public final class Cron implements ZonedSchedule {
         return fields;
     }
 
+    String expression() {
+        return String.join(" ", fields);
+    }
+
     @Override
     public ZoneId zone() {
         return zone;

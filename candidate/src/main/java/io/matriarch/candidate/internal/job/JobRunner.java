@@ -3,6 +3,7 @@ package io.matriarch.candidate.internal.job;
 import io.matriarch.candidate.CandidacyBuilder;
 import io.matriarch.candidate.JobRun;
 import io.matriarch.candidate.Leadership;
+import io.matriarch.candidate.Schedule;
 import io.matriarch.candidate.ScheduledJob;
 import io.matriarch.candidate.internal.blocking.BlockingRequests;
 import io.matriarch.candidate.internal.blocking.TimeLimit;
@@ -202,7 +203,9 @@ final class JobRunner implements CandidacyBuilder.Task {
             this.failover = JobPlanner.Failover.before(
                     leadingSince, Duration.ofMillis(session.requestedTimeoutMillis()), membership::wasConnectedAt);
             this.origin = history.open(leadingSince);
-            this.planner = new JobPlanner(zone.resolve(), settings.missedRuns(), settings.retries());
+            Schedule schedule = zone.resolve();
+            ScheduleRecord.store(session, path, schedule, leadership.guard());
+            this.planner = new JobPlanner(schedule, settings.missedRuns(), settings.retries());
             this.first = origin.since().isAfter(leadingSince) ? leadingSince : origin.since();
             this.position = planner.at(first);
         }
