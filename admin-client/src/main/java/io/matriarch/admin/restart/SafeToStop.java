@@ -146,7 +146,8 @@ public record SafeToStop(Outcome outcome, String reason) {
         if (leader.zxid().epoch() > server.zxid().epoch()) {
             // A server that has joined the leader's epoch has all transactions of earlier epochs.
             // ZooKeeper reports no epoch, but a session that it has opened was committed by the leader.
-            boolean hasJoined = server.epoch() >= leader.epoch() || server.view().sessionId() != 0;
+            boolean hasJoined =
+                    server.epoch() >= leader.epoch() || server.view().sessionId() != 0;
             return hasJoined ? leader.zxid().counter() : Long.MAX_VALUE;
         }
         return Math.max(0, leader.zxid().value() - server.zxid().value());
