@@ -564,6 +564,12 @@ final class Campaign {
     private void withdraw() {
         position.leave();
         tenure.becomeIneligible();
+        if (intent == Intent.LEAVE && settings.isSessionOwn()) {
+            // The host closes the session. A request that a timer started would get no reply, and would supersede this
+            // one.
+            retryAtNanos = Deadline.NEVER;
+            restUntilNanos = Deadline.NEVER;
+        }
         outbox.request(generation -> new CampaignEffect.Withdraw(generation, own.path(), intent == Intent.LEAVE));
     }
 

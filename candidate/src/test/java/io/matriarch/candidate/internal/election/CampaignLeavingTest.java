@@ -23,6 +23,18 @@ class CampaignLeavingTest extends CampaignSteps {
     }
 
     @Test
+    void closedJustBeforeItsPauseEnds_finishesWhenItsSessionIsClosed() {
+        lead();
+        step(new CampaignEvent.ResignRequested(TimeUnit.SECONDS.toNanos(1)));
+        step(new CampaignEvent.Withdrawn(generation, Code.OK));
+        step(new CampaignEvent.CloseRequested());
+        int closing = generation;
+
+        assertThat(timePassed(2_000)).isEmpty();
+        assertThat(step(new CampaignEvent.Withdrawn(closing, Code.OK))).last().isEqualTo(new CampaignEffect.Finish());
+    }
+
+    @Test
     void closedOnASharedSessionWhileACreateIsUncertain_looksForTheZnodeFirst() {
         Campaign shared = campaign(new CampaignSettings(
                 "/race", ZnodeNaming.CANDIDATE, 0, false, CampaignGoal.LEAD, false, CampaignSettings.ALL));
