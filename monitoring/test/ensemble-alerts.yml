@@ -411,6 +411,10 @@ tests:
       - {series: 'global_sessions{job="zk",instance="a"}', values: 900x60}
     promql_expr_test:
       - {expr: *firing, eval_time: 20m, exp_samples: []}
+      - expr: *firing
+        eval_time: 30m
+        exp_samples:
+          - {labels: '{alertname="ZooKeeperEphemeralLeak",severity="warning",job="zk"}', value: 1}
       - {expr: *firing, eval_time: 42m, exp_samples: []}
     alert_rule_test:
       - eval_time: 30m

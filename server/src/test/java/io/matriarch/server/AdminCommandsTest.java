@@ -190,7 +190,8 @@ class AdminCommandsTest {
                 .containsEntry("error", "setTraceMask requires long traceMask argument")
                 .containsEntry("command", "set_trace_mask");
         assertThat(get(alone, "/commands").body())
-                .startsWith("<a href=\"/commands/configuration\">configuration</a>\n<br/>\n<a href=");
+                .startsWith("<a href=\"/commands/close_session\">close_session</a>\n<br/>\n<a href=")
+                .contains("<a href=\"/commands/configuration\">configuration</a>\n<br/>\n");
         assertThat(get(alone, "/elsewhere").statusCode()).isEqualTo(404);
     }
 

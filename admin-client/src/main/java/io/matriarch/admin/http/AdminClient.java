@@ -118,9 +118,18 @@ public final class AdminClient {
         return getAsCaller("session_record?from=" + Hex.of(from));
     }
 
-    /** Starts to download a file of {@code history_files}, or their list if {@code name} is null. */
-    HttpURLConnection openHistoryFile(@Nullable String name) throws IOException {
-        return authorized(open("history_files" + (name == null ? "" : "?name=" + name), network.timeoutMillis()));
+    Reply historyFiles() throws IOException {
+        return reply(authorized(open("history_files", network.timeoutMillis())), Network.MAX_LENGTH_BYTES);
+    }
+
+    /** Starts to download one of the {@link #historyFiles}. */
+    InputStream openHistoryFile(String name) throws IOException {
+        HttpURLConnection connection = authorized(open("history_files?name=" + name, network.timeoutMillis()));
+        if (connection.getResponseCode() != HttpURLConnection.HTTP_OK
+                || !"application/octet-stream".equals(connection.getContentType())) {
+            throw new IOException(name + ": " + reply(connection));
+        }
+        return connection.getInputStream();
     }
 
     /** Runs a command with the caller's credentials. */
@@ -316,7 +325,7 @@ public final class AdminClient {
         return reply(connection, MAX_REPLY_BYTES);
     }
 
-    Reply reply(HttpURLConnection connection, int maxBytes) throws IOException {
+    private Reply reply(HttpURLConnection connection, int maxBytes) throws IOException {
         // The read timeout alone restarts with each byte.
         TimeLimit limit = TimeLimit.after((long) connection.getConnectTimeout() + connection.getReadTimeout());
         try {

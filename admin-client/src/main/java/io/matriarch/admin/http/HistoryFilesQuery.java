@@ -1,11 +1,9 @@
 package io.matriarch.admin.http;
 
-import io.matriarch.admin.connection.Network;
 import io.matriarch.admin.report.Progress;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.net.HttpURLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -31,7 +29,7 @@ public final class HistoryFilesQuery {
     public HistoryFilesQuery(AdminClient admin) throws IOException {
         this.admin = admin;
         JsonNode page = SessionRecordQuery.fields(
-                () -> admin.reply(admin.openHistoryFile(null), Network.MAX_LENGTH_BYTES),
+                admin::historyFiles,
                 "files",
                 "this server runs ZooKeeper or an older Matriarch, which does not send its log");
         for (JsonNode file : page.path("files")) {
@@ -50,15 +48,10 @@ public final class HistoryFilesQuery {
         long doneBytes = 0;
         byte[] chunk = new byte[CHUNK_BYTES];
         for (Listed file : files) {
-            HttpURLConnection connection = admin.openHistoryFile(file.name());
-            if (connection.getResponseCode() != HttpURLConnection.HTTP_OK
-                    || !"application/octet-stream".equals(connection.getContentType())) {
-                throw new IOException(file.name() + ": " + admin.reply(connection, CHUNK_BYTES));
-            }
             Path copy = directory.resolve(file.name());
             // The copy holds the data of all applications, so Ctrl-C must not leave it behind.
             copy.toFile().deleteOnExit();
-            try (InputStream in = connection.getInputStream();
+            try (InputStream in = admin.openHistoryFile(file.name());
                     OutputStream out = Files.newOutputStream(copy)) {
                 for (long left = file.sizeBytes(); left > 0; ) {
                     int count = in.read(chunk, 0, (int) Math.min(left, chunk.length));

@@ -13,6 +13,7 @@ import io.matriarch.admin.report.Outcome;
 import io.matriarch.admin.status.EnsembleWarnings;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.wire.EnsembleId;
+import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.PeerState;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -69,7 +70,8 @@ class DifferingViewsTest {
     @Test
     void zooKeeperFollowerThatHasOpenedASession_isInTheLeadersEpoch() {
         ServerReport leader = apache(3, PeerState.LEADING, "3.9.5", 0x1_0000_0000L);
-        ServerReport follower = apache(1, PeerState.FOLLOWING, "3.9.5", 0);
+        ServerReport follower = new ServerReport(
+                leader.address(), 1L, null, "3.9.5", PeerState.FOLLOWING, true, 0, new Zxid(0), 1, null, null, 0, 0);
 
         assertThat(SafeToStop.lag(leader, follower)).isEqualTo(Long.MAX_VALUE);
         assertThat(SafeToStop.lag(leader, follower.withView(new OwnView(EnsembleId.NONE, null, 1L << 56))))
