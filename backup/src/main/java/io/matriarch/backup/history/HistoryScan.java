@@ -6,6 +6,7 @@ import io.matriarch.backup.archive.ArchiveException;
 import io.matriarch.backup.archive.Moment;
 import io.matriarch.backup.archive.RestorableRange;
 import io.matriarch.backup.history.HistoryPrinter.Previous;
+import io.matriarch.backup.subtree.Privacy;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.RestoredTree;
 import io.matriarch.core.tree.Znode;
@@ -112,6 +113,9 @@ final class HistoryScan implements Archive.Visitor {
     @Override
     public void entered(RestorableRange next, DataTree tree) {
         leaveRange();
+        // A new database starts with the first epoch. Any other has an earlier history, which the files lack.
+        boolean isFromTheStart = next.first().counter() == 0 && next.first().epoch() <= 1;
+        hasGap |= range == null && !isFromTheStart && query.period.startsBefore(next.first(), next.firstMillis());
         range = next;
         hasExisted |= tree.find(query.root) != null;
         if (!query.period.isAfter(next.first(), next.firstMillis())) {
@@ -146,8 +150,7 @@ final class HistoryScan implements Archive.Visitor {
     }
 
     private void noteConfiguration(DataTree tree) {
-        isProtected = tree.isolation().subtreeOf(query.root) != null
-                || tree.isolation().hasPrivateBelow(query.root)
+        isProtected = new Privacy(query.root, tree.isolation()).isRestricted()
                 || !tree.nearest(query.root).acl().equals(Acl.OPEN);
         Znode config = tree.find(DataTree.CONFIG);
         // An older release restored this znode with the addresses of the source's servers.

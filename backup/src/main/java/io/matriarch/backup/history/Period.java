@@ -10,6 +10,11 @@ record Period(@Nullable Moment since, @Nullable Moment until) {
         return compare(zxid, timeMillis, since) < 0;
     }
 
+    /** Whether {@code --since} was given, and precedes this transaction. */
+    boolean startsBefore(Zxid zxid, long timeMillis) {
+        return compare(zxid, timeMillis, since) > 0;
+    }
+
     boolean isAfter(Zxid zxid, long timeMillis) {
         return compare(zxid, timeMillis, until) > 0;
     }

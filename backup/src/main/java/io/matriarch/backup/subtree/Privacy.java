@@ -31,7 +31,13 @@ public record Privacy(String root, @Nullable IsolationPolicy policy) {
 
     /** Whether any part of the source is private, or may be. */
     public boolean isRestricted() {
-        return policy == null || policy.subtreeOf(root) != null || policy.hasPrivateBelow(root);
+        return policy == null
+                || policy.rules().stream()
+                        .anyMatch(rule -> rule instanceof IsolationRule.Owner owner && concernsSource(owner.path()));
+    }
+
+    private boolean concernsSource(@Nullable String path) {
+        return path != null && (ZnodePath.isAtOrBelow(path, root) || ZnodePath.isAtOrBelow(root, path));
     }
 
     /** Returns the lines that concern the source, and no other application's; null if they are unknown. */
@@ -40,11 +46,7 @@ public record Privacy(String root, @Nullable IsolationPolicy policy) {
         return policy == null
                 ? null
                 : IsolationPolicy.of(policy.rules().stream()
-                                .filter(rule -> {
-                                    String path = pathOf(rule);
-                                    return path != null
-                                            && (ZnodePath.isAtOrBelow(path, root) || ZnodePath.isAtOrBelow(root, path));
-                                })
+                                .filter(rule -> concernsSource(pathOf(rule)))
                                 .toList())
                         .encode()
                         .asUtf8();
@@ -73,7 +75,8 @@ public record Privacy(String root, @Nullable IsolationPolicy policy) {
             // The target is isolated too, and the source's rules are all that an owner knows of it.
             return whyExposed(target, policy);
         } else if (live == null) {
-            return ZnodePath.isAtOrBelow(target, root) ? null : mayBePrivate(target);
+            // A grant or a nested subtree may apply to any other path, also below the source.
+            return target.equals(root) ? null : mayBePrivate(target);
         } else if (policy == null && live.subtreeOf(root) == null) {
             return mayBePrivate(target);
         }
@@ -103,7 +106,7 @@ public record Privacy(String root, @Nullable IsolationPolicy policy) {
 
     private String mayBePrivate(String target) {
         return root + " may be private, and other applications might read its copy at " + target
-                + ". Only an administrator can see the isolation policy";
+                + ". Only an administrator can see the isolation policy, and record it in an export";
     }
 
     private static void addPlaces(Set<String> places, IsolationPolicy policy, String base) {

@@ -119,7 +119,8 @@ final class ImportFile {
                     .requireKeptAt(
                             live.absolute(target),
                             live.policy(),
-                            "Import it into the same private subtree, or choose its readers with -a, such as -a auth::cdrwa for yourself.");
+                            "Export and import it as an administrator, into the same private subtree. Or choose its readers"
+                                    + " with -a, such as -a auth::cdrwa for yourself.");
         }
     }
 

@@ -11,6 +11,7 @@ import static io.matriarch.cli.restore.Restores.shell;
 import static io.matriarch.cli.restore.Restores.superuser;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.backup.archive.ApacheDirectory;
 import io.matriarch.backup.archive.Archive;
 import io.matriarch.cli.history.HistoryCommand;
 import io.matriarch.cli.restore.Restores.Outcome;
@@ -173,6 +174,26 @@ class PrivateCopyTest {
 
         shell(as(login), "import", "-a", "auth::cdrwa", file, "/mine").succeeded();
         shell(as(REPORTS), "get", "/mine/password").failedWith("permission");
+    }
+
+    @Test
+    void ownersCopyBelowItsSource_reachesNoGrantee() throws Exception {
+        Path file = directory.resolve("export.json");
+        shell(as(BILLING), "export", "/billing", file).succeeded();
+
+        shell(as(BILLING), "import", file, "/billing/shared/copy").failedWith("private", "administrator");
+        assertThat(client.exists("/billing/shared/copy", false)).isNull();
+    }
+
+    @Test
+    void periodThatStartsBeforeTheFiles_isUnknownIfNothingIsFound() throws Exception {
+        Path copy = directory.resolve("copy");
+        ApacheDirectory.copy("plain", copy);
+        run(new HistoryCommand(), "/never", "--from", copy, "--since", "0x1").succeeded();
+
+        Files.delete(copy.resolve("version-2/log.1"));
+        Files.delete(copy.resolve("version-2/snapshot.0"));
+        run(new HistoryCommand(), "/never", "--from", copy, "--since", "0x1").unknownWith("gap");
     }
 
     @Test
