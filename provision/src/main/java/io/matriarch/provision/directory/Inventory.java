@@ -199,6 +199,9 @@ public record Inventory(
 
     /** Throws IllegalArgumentException if the subtree of {@code app} would overlap that of another application. */
     public void requireRoomFor(App app) {
+        if (app.path() != null && app(app.name()).map(App::path).equals(Optional.of(app.path()))) {
+            return; // an administrator may have given the subtree further owners
+        }
         for (App other : apps) {
             if (app.path() != null
                     && other.path() != null

@@ -123,7 +123,7 @@ final class BackupDeployment {
                     Outcome.NOT_DONE,
                     "the backup on " + files.getFileName()
                             + " lacks its new context, and may stop working."
-                            + " Correct the cause, and run 'matriarch deploy'.");
+                            + " Correct the cause, or name another host for it in ensemble.json. Then run 'matriarch deploy'.");
         }
     }
 }

@@ -97,7 +97,7 @@ public final class DirectoryPull {
             if (app.custody() != App.Custody.REMOVED) {
                 pulled = pulled.with(
                         isOwn
-                                ? known.with(known.revoked(), app.parsedRules(), app.share())
+                                ? known.with(known.revoked() || app.revoked(), app.parsedRules(), app.share())
                                 : app.with(App.Custody.FOREIGN));
             }
         }
