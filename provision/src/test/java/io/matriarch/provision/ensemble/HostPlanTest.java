@@ -3,6 +3,7 @@ package io.matriarch.provision.ensemble;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.provision.directory.Blueprint;
 import io.matriarch.provision.directory.EnsembleDirectory;
 import io.matriarch.provision.directory.HostFiles;
@@ -101,6 +102,7 @@ class HostPlanTest {
 
     /** The host's value is what a person last set there, unless that was overwritten or the directory has caught up with it. */
     @Test
+    @VerifyTier
     void aHandEdit_survivesEveryDeploy_andEveryOtherValueFollowsTheDirectory() throws IOException {
         Random random = new Random(1);
         String described = null;
