@@ -64,7 +64,7 @@ public record RestartPlan(List<Long> order) {
         } else if (ensemble.configuration() == null) {
             absent.add(SafeToStop.UNKNOWN_MEMBERS);
         }
-        return absent;
+        return List.copyOf(absent);
     }
 
     private static List<ServerReport> members(EnsembleReport ensemble) {

@@ -194,7 +194,7 @@ public final class SessionCloser {
     }
 
     private boolean has(ServerReport server) throws IOException {
-        return AdminListing.obstacle(server) == null && AdminListing.isZooKeeper(server)
+        return (AdminListing.obstacle(server) == null && AdminListing.isZooKeeper(server))
                 ? WordListing.ephemerals(network, server.address()).containsKey(id)
                 : find(listingOf(server)) != null;
     }

@@ -1,7 +1,7 @@
 package io.matriarch.cli.ensemble;
 
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.matriarch.cli.explain.ExplainCommand;
 import io.matriarch.harness.ensemble.FreePorts;

@@ -323,6 +323,7 @@ class SecuredAccessMatrix extends SecuredFixture {
             /sessions?watches=true
             /znodes?path=/&data=true
             /history?path=/
+            /identity?path=/app
             """)
     void consoleListing(String route) throws Exception {
         try (RawClient client = activeOwner()) {

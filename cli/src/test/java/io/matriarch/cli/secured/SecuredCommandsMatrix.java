@@ -509,6 +509,20 @@ class SecuredCommandsMatrix extends SecuredFixture {
         }
     }
 
+    /** Over HTTPS, the user sends no password that could be checked. */
+    @Test
+    @Covers("console GET /identity")
+    void consolePasswordCheck() throws Exception {
+        for (Console console : consoles()) {
+            Caller.Reply reply = console.send("GET", "/identity?path=" + ZNODE, "");
+            if (console.api().startsWith("https:")) {
+                assertThat(reply.status()).isEqualTo(400);
+            } else {
+                assertThat(reply.ok()).containsPattern("\"outcome\":\"(done|unknown)\"");
+            }
+        }
+    }
+
     @Test
     @Covers({
         "console POST /znode",

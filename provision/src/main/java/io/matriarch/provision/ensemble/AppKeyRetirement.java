@@ -92,7 +92,7 @@ public record AppKeyRetirement(String name, boolean isForced) {
                             ? new Revocation(start - 1, identity)
                             : AppRevocation.coveringAll(draft, name, identity, !isCompanyCa));
         }
-        return revocations;
+        return List.copyOf(revocations);
     }
 
     /** Servers do not report which password a client has sent. A connection from before the current one cannot have that. */

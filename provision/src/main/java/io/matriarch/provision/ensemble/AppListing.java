@@ -9,8 +9,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param otherNames the names that have rules, but no role
  * @param lostNames the names for which the directory has recorded rules that the ensemble lacks, as after a restore
  */
-public record AppListing(List<ListedApp> entries, SortedSet<String> otherNames, List<String> lostNames) {
+public record AppListing(List<ListedApp> entries, NavigableSet<String> otherNames, List<String> lostNames) {
     /**
      * One name.
      *
@@ -44,7 +44,7 @@ public record AppListing(List<ListedApp> entries, SortedSet<String> otherNames, 
     public static AppListing of(PolicyAccess access) throws OperationException, IOException, InterruptedException {
         return access.read((draft, client) -> {
             List<ListedApp> entries = new ArrayList<>();
-            SortedSet<String> otherNames = new TreeSet<>();
+            NavigableSet<String> otherNames = new TreeSet<>();
             draft.policy().rules().stream()
                     .flatMap(rule -> Stream.ofNullable(draft.nameOf(rule.identity())))
                     .forEach(otherNames::add);

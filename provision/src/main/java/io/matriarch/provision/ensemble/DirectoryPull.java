@@ -89,14 +89,14 @@ public final class DirectoryPull {
                             + " Use the current directory. If that is lost, see 'matriarch help init'.");
         }
         // The app commands do not contact the hosts, so this copy may know more. It issues no key for a name of the
-        // other copy,
-        // which may have been revoked since.
+        // other copy, which may have been revoked since.
         for (App app : pulled.apps()) {
-            App known = own.app(app.name()).orElse(null);
-            boolean isOwn = known != null && known.custody() == App.Custody.OWN && known.role() == app.role();
+            App known = own.app(app.name())
+                    .filter(one -> one.custody() == App.Custody.OWN && one.role() == app.role())
+                    .orElse(null);
             if (app.custody() != App.Custody.REMOVED) {
                 pulled = pulled.with(
-                        isOwn
+                        known != null
                                 ? known.with(known.revoked() || app.revoked(), app.parsedRules(), app.share())
                                 : app.with(App.Custody.FOREIGN));
             }
