@@ -16,6 +16,7 @@ import java.io.Writer;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -84,6 +85,13 @@ class DevCommandTest {
             assertThat(next.terminate().awaitExit()).isEqualTo(143);
         }
         assertThat(temporary).isEmptyDirectory();
+    }
+
+    @Test
+    void aChosenPortIsBelowThoseThatTheSystemAssigns() throws IOException {
+        try (DevPorts ports = new DevPorts()) {
+            assertThat(List.of(ports.any(), ports.exactly(0, "--port"))).allMatch(port -> port < 32_768);
+        }
     }
 
     @Test
