@@ -80,7 +80,7 @@ zoo_value() {
 
 # Converts a value with escapes or Latin-1 characters to UTF-8. Most values need no awk, which a small image may lack.
 zoo_decode() {
-    IFS= read -r zoo_text || return 0
+    IFS= read -r zoo_text || [ -n "$zoo_text" ] || return 0
     if [ -z "$(printf %s "$zoo_text" | LC_ALL=C sed 's/\\u/\t/g' | LC_ALL=C tr -d ' -~')" ] || ! command -v awk > /dev/null; then
         printf '%s\n' "$zoo_text" | sed 's/\\\([^[:alnum:]]\)/\1/g'
         return

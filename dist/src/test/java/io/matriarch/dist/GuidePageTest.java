@@ -50,7 +50,7 @@ class GuidePageTest {
         for (Path page : GuideMatrix.pagesWithCommands()) {
             assertThat(GuidePage.parse(Files.readString(page)).fixture())
                     .as("the test marker of %s", page)
-                    .isIn("ensemble", "local");
+                    .isIn("ensemble", "hosts", "local");
         }
     }
 }
