@@ -9,7 +9,7 @@ import tools.jackson.databind.node.MissingNode;
  * The verdict of one call.
  *
  * @param serverId the server that the call is about, if the command takes one
- * @param output the standard output, or the standard error of a failed {@code backup}, which prints its last JSON line there
+ * @param output the standard output, or the standard error of a failed {@code backup} of 0.3.0, which prints its JSON there
  */
 record CommandResult(ReportingCommand command, int serverId, int exitCode, String output) {
     /** Returns the last line of the output, or a missing node if it is not a JSON object. */

@@ -42,7 +42,8 @@ final class OperatorMachine {
 
     CommandResult call(ReportingCommand command, int serverId) {
         ProcessResult result = run(command.arguments(serverId) + (command.isBackup() ? "" : serversOption()));
-        boolean isErrorJson = command.isBackup() && result.exitCode() != 0;
+        boolean isErrorJson =
+                command.isBackup() && result.exitCode() != 0 && !result.output().contains("\"outcome\"");
         return new CommandResult(command, serverId, result.exitCode(), isErrorJson ? result.errors() : result.output());
     }
 
