@@ -55,7 +55,7 @@ public final class HistoryListing {
     /**
      * Reads the source and reports its history.
      *
-     * @return UNKNOWN if nothing was found, but the period has a gap
+     * @return UNKNOWN if the period has a gap
      * @throws InvalidQueryException if the period or a source of clients is invalid
      */
     public Outcome run() throws IOException {
@@ -96,13 +96,10 @@ public final class HistoryListing {
                             + " or with a directory version-2/former.N of a server.");
         }
         HistoryScan scan = print(archive, query);
-        boolean isEmpty = settings.layout() == Layout.SUMMARY_ONLY
-                ? scan.incidents().all().isEmpty()
-                : scan.changes() == 0;
-        if (isEmpty && scan.hasGap()) {
+        if (scan.hasGap()) {
             output.note(
-                    "nothing was found, but the history has a gap, so it is unknown whether " + settings.path()
-                            + " changed. Use --from with another backup or server, or exclude the gap with --since or --until.");
+                    "the history does not cover the whole period, so it is unknown whether " + settings.path()
+                            + " changed in the gap. Use --from with another backup or server, or exclude the gap with --since or --until.");
             return Outcome.UNKNOWN;
         } else if (scan.changes() == 0) {
             output.note(

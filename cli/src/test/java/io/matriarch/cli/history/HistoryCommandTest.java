@@ -109,9 +109,9 @@ class HistoryCommandTest {
 
     /** Runs the command with --json, and returns the given fields of each object of one type. */
     private List<String> json(String type, String fields, Object... arguments) throws IOException {
-        assertThat(run(Stream.concat(Stream.of(arguments), Stream.of("--json")).toArray()))
-                .as(() -> err)
-                .isZero();
+        int exitCode =
+                run(Stream.concat(Stream.of(arguments), Stream.of("--json")).toArray());
+        assertThat(exitCode).as(() -> err).isEqualTo(out.contains("\"type\":\"gap\"") ? 2 : 0);
         List<String> found = new ArrayList<>();
         for (String line : out.lines().toList()) {
             JsonNode node = new JsonMapper().readTree(line);
