@@ -7,6 +7,7 @@ import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Id;
 import io.matriarch.wire.Permission;
 import io.matriarch.wire.ZnodePath;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -19,8 +20,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param root the absolute path of the source, including any chroot
  * @param policy null if applications were isolated, but the reader of the source was not allowed to see the policy
+ * @param servers the addresses through which an export read the source, separated by commas; empty for other sources
  */
-public record Privacy(String root, @Nullable IsolationPolicy policy) {
+public record Privacy(String root, @Nullable IsolationPolicy policy, String servers) {
+    public Privacy(String root, @Nullable IsolationPolicy policy) {
+        this(root, policy, "");
+    }
+
     /** Returns the policy in a reply for its znode; null if the caller may not read it. */
     public static @Nullable IsolationPolicy policyIn(@Nullable LiveZnode znode) {
         if (znode == null) {
@@ -52,8 +58,18 @@ public record Privacy(String root, @Nullable IsolationPolicy policy) {
                         .asUtf8();
     }
 
-    static Privacy parse(String root, @Nullable String rules) {
-        return new Privacy(root, rules == null ? null : IsolationPolicy.parse(Bytes.utf8(rules)));
+    static Privacy parse(String root, @Nullable String rules, String servers) {
+        return new Privacy(root, rules == null ? null : IsolationPolicy.parse(Bytes.utf8(rules)), servers);
+    }
+
+    /** Refuses a copy through {@code addresses}, unless one of them served the source. The source's rules say nothing of other servers. */
+    public void requireSameEnsemble(String addresses, String remedy) throws SubtreeException {
+        if (Collections.disjoint(List.of(servers.split(",", -1)), List.of(addresses.split(",", -1)))) {
+            throw refusal(
+                    root + " may be private at " + servers
+                            + ", and only an administrator can see who would read its copy at " + addresses,
+                    remedy);
+        }
     }
 
     /**
@@ -65,8 +81,12 @@ public record Privacy(String root, @Nullable IsolationPolicy policy) {
     public void requireKeptAt(String target, @Nullable IsolationPolicy live, String remedy) throws SubtreeException {
         String problem = whyExposed(target, live);
         if (problem != null) {
-            throw new SubtreeException(Code.NOAUTH, "Nothing was changed, because " + problem + ". " + remedy);
+            throw refusal(problem, remedy);
         }
+    }
+
+    private static SubtreeException refusal(String problem, String remedy) {
+        return new SubtreeException(Code.NOAUTH, "Nothing was changed, because " + problem + ". " + remedy);
     }
 
     private @Nullable String whyExposed(String target, @Nullable IsolationPolicy live) {

@@ -113,15 +113,17 @@ final class ImportFile {
 
     /** Refuses a target that is less private than the file's source, unless the user has chosen the ACL. */
     void requirePrivacy(LivePolicy live) throws SubtreeException {
-        if (replacementAcl == null) {
-            // A file of format 1 does not say, so the present policy stands in.
-            Objects.requireNonNullElse(privacy, new Privacy(live.absolute(root), IsolationPolicy.EMPTY))
-                    .requireKeptAt(
-                            live.absolute(target),
-                            live.policy(),
-                            "Export and import it as an administrator, into the same private subtree. Or choose its readers"
-                                    + " with -a, such as -a auth::cdrwa for yourself.");
+        if (replacementAcl != null) {
+            return;
         }
+        String remedy = "Export and import it as an administrator, into the same private subtree. Or choose its readers"
+                + " with -a, such as -a auth::cdrwa for yourself.";
+        if (privacy != null && live.policy() == null) {
+            privacy.requireSameEnsemble(live.servers(), remedy);
+        }
+        // A file of format 1 does not say, so the present policy stands in.
+        Objects.requireNonNullElse(privacy, new Privacy(live.absolute(root), IsolationPolicy.EMPTY))
+                .requireKeptAt(live.absolute(target), live.policy(), remedy);
     }
 
     String target() {

@@ -15,23 +15,25 @@ import org.jspecify.annotations.Nullable;
 /**
  * The isolation policy of the ensemble behind a session.
  *
+ * @param servers the connect string without its chroot
  * @param chroot the session's chroot; null if it has none
  * @param policy null if the caller may not read it
  */
-public record LivePolicy(@Nullable String chroot, @Nullable IsolationPolicy policy) {
+public record LivePolicy(
+        String servers, @Nullable String chroot, @Nullable IsolationPolicy policy) {
     /** Reads the policy through {@code client}. A chroot hides the znode, so that takes a second session. */
     public static LivePolicy read(ZooKeeper client, String connectString, ClientAccess access)
             throws IOException, KeeperException, InterruptedException {
         String chroot = new ConnectStringParser(connectString).getChrootPath();
         if (chroot == null) {
-            return new LivePolicy(null, policyOf(client));
+            return new LivePolicy(connectString, null, policyOf(client));
         }
         String hosts = connectString.substring(0, connectString.indexOf('/'));
         ZooKeeper unrooted =
                 BatchClient.open(hosts, client.getSessionTimeout(), event -> {}, true, client.getClientConfig());
         try {
             access.authenticate(unrooted);
-            return new LivePolicy(chroot, policyOf(unrooted));
+            return new LivePolicy(hosts, chroot, policyOf(unrooted));
         } finally {
             unrooted.close();
         }
@@ -58,6 +60,6 @@ public record LivePolicy(@Nullable String chroot, @Nullable IsolationPolicy poli
     }
 
     Privacy privacyOf(String path) {
-        return new Privacy(absolute(path), policy);
+        return new Privacy(absolute(path), policy, servers);
     }
 }

@@ -186,7 +186,23 @@ class PrivateCopyTest {
     }
 
     @Test
-    void periodThatStartsBeforeTheFiles_isUnknownIfNothingIsFound() throws Exception {
+    void ownersImport_succeedsOnlyInTheEnsembleOfTheExport() throws Exception {
+        Path file = directory.resolve("export.json");
+        shell(as(BILLING), "export", "/billing", file).succeeded();
+        shell(as(BILLING), "import", file).succeeded();
+
+        try (MatriarchServer staging = Restores.server(directory.resolve("staging"), "matriarch.isolation=true");
+                ZooKeeper other = superuser(address(staging))) {
+            put(other, IsolationPolicy.PATH, "administrator " + identity(ANN));
+
+            shell("--servers", address(staging), auth(directory, BILLING), "import", file)
+                    .failedWith("/billing", "private", address(server));
+            assertThat(other.exists("/billing", false)).isNull();
+        }
+    }
+
+    @Test
+    void periodThatStartsBeforeTheFiles_isUnknown() throws Exception {
         Path copy = directory.resolve("copy");
         ApacheDirectory.copy("plain", copy);
         run(new HistoryCommand(), "/never", "--from", copy, "--since", "0x1").succeeded();
@@ -194,6 +210,7 @@ class PrivateCopyTest {
         Files.delete(copy.resolve("version-2/log.1"));
         Files.delete(copy.resolve("version-2/snapshot.0"));
         run(new HistoryCommand(), "/never", "--from", copy, "--since", "0x1").unknownWith("gap");
+        run(new HistoryCommand(), "/", "--from", copy, "--since", "0x1").unknownWith("gap");
     }
 
     @Test

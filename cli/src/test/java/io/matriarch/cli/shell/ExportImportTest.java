@@ -216,7 +216,7 @@ class ExportImportTest {
             SubtreeImport.run(
                     new ImportSettings(file, null, null, OnDifference.FAIL, false, false),
                     client,
-                    new LivePolicy(null, IsolationPolicy.EMPTY),
+                    new LivePolicy("", null, IsolationPolicy.EMPTY),
                     new BufferLimit(client.getClientConfig(), servers),
                     Progress.NONE,
                     KeeperException::toString);
