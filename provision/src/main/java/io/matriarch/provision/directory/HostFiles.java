@@ -63,18 +63,19 @@ public final class HostFiles {
         } else {
             PrivateFiles.write(directory.resolve("initialize"), "");
         }
-        String variables = "ensemble=%s\nid=%d\nprefix=%s\nconf=%s\ndata=%s"
+        String variables = "ensemble=%s\nid=%d\nprefix=%s\nconf=%s\ndata=%s\nlog_dir=%s"
                 .formatted(
                         ShellWords.quoted(blueprint.id()),
                         server.id(),
                         ShellWords.quoted(blueprint.prefixOn(server.host())),
                         ShellWords.quoted(blueprint.configDirOn(server.host())),
-                        ShellWords.quoted(blueprint.dataDirOn(server.host())));
+                        ShellWords.quoted(blueprint.dataDirOn(server.host())),
+                        ShellWords.quoted(blueprint.settingsOn(server.host()).getOrDefault("dataLogDir", "")));
         try (InputStream script = Objects.requireNonNull(HostFiles.class.getResourceAsStream("setup.sh"))) {
             PrivateFiles.write(
                     directory.resolve("setup"),
                     new String(script.readAllBytes(), StandardCharsets.UTF_8)
-                            .replace("ensemble='' id='' prefix='' conf='' data=''", variables));
+                            .replace("ensemble='' id='' prefix='' conf='' data='' log_dir=''", variables));
         }
         if (!Files.isExecutable(directory.resolve("setup"))) {
             Files.setPosixFilePermissions(directory.resolve("setup"), PosixFilePermissions.fromString("rwx------"));

@@ -11,7 +11,7 @@
 #
 # If the host has no Matriarch yet, put the tarball or the Debian package into this directory. Exit code 4 means that it is missing.
 set -eu
-ensemble='' id='' prefix='' conf='' data=''
+ensemble='' id='' prefix='' conf='' data='' log_dir=''
 
 action=${1:-start}
 # "matriarch deploy" passes a second argument, and sends a missing package by itself.
@@ -61,35 +61,11 @@ lock_state() {
 has_systemd() { [ -z "$prefix" ] && [ -d /run/systemd/system ]; }
 has_package() { [ "$home" = /usr/share/matriarch ]; }
 has_database() { [ -n "$(ls -A "$1/version-2" 2> /dev/null)" ]; }
-log_directory() { sed -n 's/^[[:space:]]*dataLogDir[[:space:]]*[=:][[:space:]]*//p' "$1" | tail -n 1 | decode; }
 
-# Converts a value of zoo.cfg, with its escapes and Latin-1 characters, to a path in UTF-8.
-# shellcheck disable=SC2016
-decode() {
-    env LC_ALL=C awk 'function utf8(c) {
-            if (c < 128) return sprintf("%c", c)
-            if (c < 2048) return sprintf("%c", 192 + int(c / 64)) more(c)
-            if (c < 65536) return sprintf("%c", 224 + int(c / 4096)) more(c / 64) more(c)
-            return sprintf("%c", 240 + int(c / 262144)) more(c / 4096) more(c / 64) more(c)
-        }
-        function more(c) { return sprintf("%c", 128 + int(c) % 64) }
-        BEGIN { for (i = 128; i < 256; i++) high[sprintf("%c", i)] = i }
-        {
-            rest = $0
-            gsub("[\302-\364][\200-\277]+", "", rest)
-            is_latin = rest ~ "[\200-\377]"
-            for (i = 1; i <= length($0); i++) {
-                c = substr($0, i, 1)
-                if (c == "\\" && substr($0, i + 1, 1) == "u") {
-                    for (n = j = 0; j < 4; j++) n = n * 16 + index("123456789abcdef", tolower(substr($0, i + 2 + j, 1)))
-                    i += 5
-                    if (n >= 55296 && n < 56320) first = n
-                    else printf "%s", utf8(n >= 56320 && n < 57344 ? 65536 + (first - 55296) * 1024 + n - 56320 : n)
-                } else if (c == "\\" && substr($0, i + 1, 1) !~ /[A-Za-z0-9]/) printf "%s", substr($0, ++i, 1)
-                else printf "%s", (is_latin && (c in high) ? utf8(high[c]) : c)
-            }
-            print ""
-        }'
+# Prints the dataLogDir of the installed server, as its own scripts read it. No configuration file is executed.
+log_directory() {
+    # shellcheck disable=SC2016
+    ZOOBINDIR=$home/bin ZOOCFGDIR=/dev/null sh -c '. "$ZOOBINDIR/zkEnv.sh"; zoo_value dataLogDir "$1"' sh "$conf/zoo.cfg" 2> /dev/null || true
 }
 
 # The server's user can create links in its directories, so root does not write there.
@@ -170,7 +146,7 @@ pause_server() { if has_systemd; then systemctl stop matriarch.service; else sto
 move_aside() {
     aside=removed.$(date +%Y%m%dT%H%M%S)
     as_server mkdir -p "$1/$aside"
-    log_data=$(log_directory "$conf/zoo.cfg" 2> /dev/null)
+    log_data=$(log_directory)
     if [ -n "$log_data" ] && [ -d "$log_data/version-2" ]; then
         as_server mkdir -p "$log_data/$aside"
         as_server mv "$log_data/version-2" "$log_data/$aside/"
@@ -345,7 +321,7 @@ install_database() {
 }
 
 has_data() {
-    for file in "$data"/version-2/snapshot.* "$data"/version-2/log.* "$(log_directory "$conf/zoo.cfg" 2> /dev/null)"/version-2/log.*; do
+    for file in "$data"/version-2/snapshot.* "$data"/version-2/log.* "$log_dir"/version-2/log.* "$(log_directory)"/version-2/log.*; do
         [ ! -f "$file" ] || return 0
     done
     return 1
@@ -366,10 +342,9 @@ install_server() {
         stop_server
         move_aside /var/lib/matriarch
     fi
-    log_dir=$(log_directory "$here/zoo.cfg")
     [ -n "$prefix" ] || has_package || integrate_tarball
     if [ ! -f "$conf/zoo.cfg" ] || [ ! -f "$data/myid" ]; then
-        [ ! -f "$conf/zoo.cfg" ] || log_dir=$(log_directory "$conf/zoo.cfg")
+        [ ! -f "$conf/zoo.cfg" ] || log_dir=$(log_directory)
         for directory in "$conf" "$data" ${log_dir:+"$log_dir"}; do own_directory "$directory"; done
         has_systemd || own_directory "$logs"
         echo "$ensemble $id" | put "$conf/member-id"
@@ -633,9 +608,10 @@ if [ -f "$conf/member-id" ]; then
     if [ "$ensemble:$action" = :inspect ]; then
         ensemble=$installed_ensemble id=$installed_id
         printf '@matriarch ensemble %s\n' "$ensemble"
-        members=$(show zoo.cfg | sed -n 's/^dynamicConfigFile=//p' | tail -n 1 | decode)
+        # A server writes this file next to zoo.cfg.
+        members=$(show zoo.cfg | sed -n 's#^dynamicConfigFile=.*/##p' | tail -n 1)
         printf '@matriarch file:members %s\n' "$({
-            as_server cat "${members:-$conf/zoo.cfg}" | grep '^server\.'
+            as_server cat "$conf/${members:-zoo.cfg}" | grep '^server\.'
             printf '%s\n' "$members" | sed -n 's/.*\.dynamic\.\([0-9a-f][0-9a-f]*\)$/version=\1/p'
         } | base64 | tr -d '\n')"
     fi
