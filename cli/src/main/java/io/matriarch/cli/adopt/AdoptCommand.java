@@ -77,6 +77,7 @@ public final class AdoptCommand implements Callable<Integer> {
     private final Path root;
     private final @Nullable Path script;
     private final @Nullable Path launcher;
+    private final boolean needsTrial;
 
     @Spec
     private CommandSpec spec;
@@ -102,16 +103,17 @@ public final class AdoptCommand implements Callable<Integer> {
 
     /** Creates a command that inspects this machine. */
     public AdoptCommand() {
-        this(Path.of("/"), ownScript(), ownLauncher());
+        this(Path.of("/"), ownScript(), ownLauncher(), true);
     }
 
-    /** Creates a command that looks up system files under {@code root}. {@code script} is Matriarch's zkServer.sh, if installed. */
+    /** Creates a command that checks only the files, with system files under {@code root}. {@code script} is Matriarch's zkServer.sh. */
     AdoptCommand(Path root, @Nullable Path script) {
-        this(root, script, null);
+        this(root, script, null, false);
     }
 
     /** Creates a command that also tries the start command, if it has a {@code launcher}. */
-    AdoptCommand(Path root, @Nullable Path script, @Nullable Path launcher) {
+    AdoptCommand(Path root, @Nullable Path script, @Nullable Path launcher, boolean needsTrial) {
+        this.needsTrial = needsTrial;
         this.root = root;
         this.script = script;
         this.launcher = launcher;
@@ -164,6 +166,7 @@ public final class AdoptCommand implements Callable<Integer> {
                     root,
                     script,
                     launcher,
+                    needsTrial,
                     namedRelease(),
                     options.heap(),
                     options.load(connection),

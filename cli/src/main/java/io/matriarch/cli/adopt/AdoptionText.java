@@ -74,7 +74,7 @@ final class AdoptionText {
 
     private static String evidence(Adoption adoption) {
         if (adoption.plan().jvm() == null) {
-            return "The files were checked, but the start command could not be tried from here.";
+            return "Only the files were checked. No server was started on them.";
         }
         return "A trial start as user " + adoption.user() + " succeeded."
                 + (adoption.running() == null ? " No running ZooKeeper was found to compare with." : "")
@@ -92,7 +92,10 @@ final class AdoptionText {
         }
         return release + " in " + adoption.installation().named() + who
                 + switch (adoption.outcome()) {
-                    case DONE -> " can migrate to Matriarch.";
+                    case DONE ->
+                        adoption.installation().isContainer()
+                                ? " has no file that blocks the migration to Matriarch."
+                                : " can migrate to Matriarch.";
                     case NOT_DONE, PARTLY_DONE -> " cannot migrate to Matriarch yet.";
                     case UNKNOWN -> " could not be checked completely.";
                 };

@@ -39,6 +39,8 @@ class AdoptCommandTest {
     /** Our own zkServer.sh, where an installation has one. */
     private @Nullable Path script;
 
+    private boolean needsTrial;
+
     private Map<String, String> before = new TreeMap<>();
 
     @BeforeEach
@@ -73,7 +75,7 @@ class AdoptCommandTest {
 
     private int adopt(String directory, String... options) throws IOException {
         before = state();
-        int exit = new CommandLine(new AdoptCommand(root, script))
+        int exit = new CommandLine(new AdoptCommand(root, script, null, needsTrial))
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(err, true))
                 .execute(Stream.concat(
@@ -157,6 +159,16 @@ class AdoptCommandTest {
     }
 
     @Test
+    void aStartCommandThatWasNotTried_leavesTheResultUnknown() throws IOException {
+        ApacheDirectory.copy("plain", root.resolve("data"));
+        write("opt/zookeeper/conf/zoo.cfg", "dataDir=" + root.resolve("data"), "clientPort=2181");
+        needsTrial = true;
+
+        assertThat(adopt("opt/zookeeper")).as(out + "" + err).isEqualTo(2);
+        assertThat(said()).contains("not tried", "bin/matriarch", "Steps:").doesNotContain("can migrate");
+    }
+
+    @Test
     void debiansPackage_isReadThroughItsLinks() throws IOException {
         write(
                 "etc/zookeeper/conf_example/zoo.cfg",
@@ -218,6 +230,12 @@ class AdoptCommandTest {
                         "\"lastZxid\":\"" + LAST_ZXID + "\"",
                         "docker stop");
         assertThat(root.resolve("stack/zoo.cfg")).doesNotExist();
+
+        // A container has no start command to try, so the verdict is about its files.
+        needsTrial = true;
+        out.getBuffer().setLength(0);
+        assertThat(adopt("stack", "--release=3.9.5")).as(out + "" + err).isZero();
+        assertThat(said()).contains("has no file that blocks").doesNotContain("can migrate");
     }
 
     @Test

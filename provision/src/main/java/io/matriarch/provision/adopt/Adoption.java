@@ -38,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  * @param script Matriarch's zkServer.sh, which replaces ZooKeeper's; null if it is not installed
  * @param files null if the configuration is invalid, so that the data directories are unknown
  * @param connection the options that the printed commands repeat
+ * @param needsTrial whether the result is unknown without a trial of the start command
  */
 public record Adoption(
         Installation installation,
@@ -50,7 +51,8 @@ public record Adoption(
         @Nullable StoredFiles files,
         ConnectionSettings connection,
         StartPlan plan,
-        LiveComparison live) {
+        LiveComparison live,
+        boolean needsTrial) {
 
     /**
      * Inspects the installation in {@code directory}.
@@ -58,6 +60,7 @@ public record Adoption(
      * @param root the directory under which system files such as /etc and /proc are looked up
      * @param script Matriarch's zkServer.sh; null if it is not installed
      * @param launcher Matriarch's bin/matriarch; null if this process was started without it
+     * @param needsTrial false to check only the files
      * @param named the release that the user named; null to detect it
      * @param heap the heap that Matriarch will have; null for that of the installation
      */
@@ -66,6 +69,7 @@ public record Adoption(
             Path root,
             @Nullable Path script,
             @Nullable Path launcher,
+            boolean needsTrial,
             @Nullable Release named,
             @Nullable ServerHeap heap,
             ClientLoad load,
@@ -121,7 +125,8 @@ public record Adoption(
                 files,
                 connection,
                 plan,
-                LiveComparison.of(running, release, plan, check, connection));
+                LiveComparison.of(running, release, plan, check, connection),
+                needsTrial);
     }
 
     private static void dropInertOptions(@Nullable RunningServer running, SystemSetup around) {
@@ -189,6 +194,12 @@ public record Adoption(
     public List<String> unchecked() {
         List<String> unchecked =
                 new ArrayList<>(Stream.ofNullable(plan.unchecked()).toList());
+        // An image brings its own start command, so the steps for a container have none to try.
+        boolean isUntried = plan.jvm() == null && plan.problems().isEmpty() && plan.unchecked() == null;
+        if (isUntried && needsTrial && !installation.isContainer() && !isMoved()) {
+            unchecked.add("The start command was not tried. Run adopt with bin/matriarch of the tarball or the Debian"
+                    + " package, on the host or in the container in which ZooKeeper runs.");
+        }
         unchecked.addAll(check.unchecked());
         ServerConfig config = check.config().config().orElse(null);
         if (config != null && !config.isStandalone() && release == null && !isMoved()) {

@@ -95,7 +95,7 @@ public record Installation(
                         : "if one of these is the server's configuration, pass it: " + String.join(", ", others));
     }
 
-    boolean isContainer() {
+    public boolean isContainer() {
         return environment != null;
     }
 }
