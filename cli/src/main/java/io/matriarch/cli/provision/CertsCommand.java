@@ -61,9 +61,9 @@ public final class CertsCommand extends ProvisionCommand.Group {
             name = "status",
             mixinStandardHelpOptions = true,
             description = {
-                "List the certificates, and the servers and clients that use older ones.%n",
-                "The command fails if a server or a connected client has an older certificate, if a rotation is"
-                        + " unfinished, or if a certificate expires within 30 days or a third of its lifetime, whichever is"
+                "List the certificates, and the servers and clients that use other ones.%n",
+                "The command fails if a server or a connected client has a certificate that is not in the directory,"
+                        + " if a rotation is unfinished, or if a certificate expires within 30 days or a third of its lifetime, whichever is"
                         + " shorter.%n",
                 ProvisionCommand.EXIT_CODES
             },
@@ -192,7 +192,7 @@ public final class CertsCommand extends ProvisionCommand.Group {
 
         @Option(
                 names = "--force",
-                description = "With --finish, continue although clients are connected with older certificates.")
+                description = "With --finish, continue although clients are connected with other certificates.")
         private boolean isForced;
 
         @Override

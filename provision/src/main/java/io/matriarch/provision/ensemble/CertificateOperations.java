@@ -58,7 +58,8 @@ public final class CertificateOperations {
                     problems.add(server.host() + " has not loaded the current files. Run: " + command("deploy", root));
                 } else {
                     loaded.outdatedClients(server)
-                            .forEach(client -> problems.add(client + " is connected with an older certificate."));
+                            .forEach(client -> problems.add(
+                                    client + " is connected with a certificate that is not in this directory."));
                 }
             } catch (IOException e) {
                 unchecked.add(String.valueOf(e.getMessage()));
@@ -104,7 +105,7 @@ public final class CertificateOperations {
     /**
      * Advances a rotation until the clients have their new files or, with {@code finishes}, to its end.
      *
-     * @param isForced whether to finish although clients are connected with older certificates
+     * @param isForced whether to finish although clients are connected with other certificates than the directory's
      */
     public static void rotate(
             ManagedEnsemble ensemble, StepRunner runner, TransportChange transport, boolean finishes, boolean isForced)
@@ -189,7 +190,8 @@ public final class CertificateOperations {
         }
         if (!outdated.isEmpty()) {
             throw new OperationException(
-                    "these clients are connected with an older certificate, and might not be able to reconnect:\n  "
+                    "these clients are connected with a certificate that is not in this directory, and might not be"
+                            + " able to reconnect:\n  "
                             + String.join("\n  ", outdated)
                             + "\nGive them their new files and restart them, or add --force.");
         }

@@ -66,7 +66,7 @@ final class LoadedCertificates {
         }
     }
 
-    /** Lists the clients of {@code server} whose certificate has been replaced, by subject and address. */
+    /** Lists the clients of {@code server} whose certificate is not in the directory, by subject and address. */
     SortedSet<String> outdatedClients(Server server) throws IOException {
         Set<String> current = fingerprints(issued.ofClients());
         AdminClient admin =
