@@ -95,7 +95,8 @@ final class AppListCommand extends DirectoryCommand.OnPolicy {
                         "the policy does not record whether "
                                 + entry.app().name()
                                 + " has a certificate from after its revocation."
-                                + " Run 'matriarch deploy' with the directory that added it."));
+                                + " Run 'matriarch deploy' with the directory that added it. If that is lost, revoke or add"
+                                + " the name again."));
     }
 
     @Override

@@ -54,8 +54,8 @@ import tools.jackson.databind.node.ObjectNode;
             "%ndeploy --package FILE.deb installs the Debian package and Java. It replaces the package's"
                     + " standalone server, unless that has znodes. A host with an older version is upgraded.",
             "%nWithout ssh, copy ensemble/hosts/HOST to each host in your own way, and run ./setup in it."
-                    + " Then run matriarch deploy --ssh none, which waits for the servers and protects the root. Later"
-                    + " commands then say what to copy, and wait for it. To apply new settings or software, run ./setup update"
+                    + " Then run matriarch deploy --ssh none, which waits for the servers and protects the root. Its exit"
+                    + " code says nothing about the hosts' settings and versions. Later commands then say what to copy, and wait for it. To apply new settings or software, run ./setup update"
                     + " on one host at a time."
         })
 public final class DeployCommand extends DirectoryCommand.Only {
@@ -167,8 +167,10 @@ public final class DeployCommand extends DirectoryCommand.Only {
             report("Founding a new, EMPTY ensemble.");
         }
         ensemble.deployManually();
-        report("With --ssh none, the hosts' settings and versions and the backup are not checked.");
         finish(ensemble, runner, false);
+        print(
+                "With --ssh none, deploy has only written the hosts' files. It is unknown whether the hosts have these"
+                        + " settings, this version and the backup. To apply a change, run ./setup update on one server at a time.");
     }
 
     private void deploy(ManagedEnsemble ensemble, StepRunner runner)
@@ -188,6 +190,8 @@ public final class DeployCommand extends DirectoryCommand.Only {
         if (!isDryRun) {
             deployment.apply(plan, isConfirmed || plan.updatedServers().isEmpty() || confirm());
             finish(ensemble, runner, plan.start() == DeployPlan.Start.EMPTY);
+            // The output of the hosts has pushed the plan off the screen.
+            plan.warnings().forEach(warning -> report("Warning: " + warning));
         } else if (!plan.unknownHosts().isEmpty()) {
             throw new OperationException(
                     Outcome.UNKNOWN,

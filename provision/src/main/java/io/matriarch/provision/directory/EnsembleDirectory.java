@@ -1,8 +1,10 @@
 package io.matriarch.provision.directory;
 
+import io.matriarch.core.isolation.IsolationPolicy;
 import io.matriarch.provision.directory.Inventory.Role;
 import io.matriarch.provision.directory.Inventory.Server;
 import io.matriarch.storage.RealFileSystem;
+import io.matriarch.wire.Bytes;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -25,7 +27,10 @@ import org.jspecify.annotations.Nullable;
  * the directory derives them too, which completes an interrupted change.
  */
 public final class EnsembleDirectory implements Closeable {
+    private static final String POLICY = "isolation-policy";
+
     private static final Set<String> OWN_FILES = Set.of(
+            POLICY,
             InventoryFile.NAME,
             Revisions.NAME,
             HostFiles.SECRETS,
@@ -214,6 +219,19 @@ public final class EnsembleDirectory implements Closeable {
 
     public Revisions revisions() throws IOException {
         return Revisions.parse(PrivateFiles.readIfPresent(root.resolve(Revisions.NAME)));
+    }
+
+    /** Returns the policy as a command last saw it. Unlike {@link App#rules}, it also has the rules that belong to no application. */
+    public IsolationPolicy lastPolicy() throws IOException {
+        return IsolationPolicy.parse(
+                Bytes.utf8(Objects.requireNonNullElse(PrivateFiles.readIfPresent(root.resolve(POLICY)), "")));
+    }
+
+    /** Stores the {@link #lastPolicy}. */
+    public void savePolicy(IsolationPolicy policy) throws IOException {
+        if (!isReadOnly()) {
+            PrivateFiles.write(root.resolve(POLICY), policy.encode().asUtf8());
+        }
     }
 
     /** Deletes the files of a removed server. */

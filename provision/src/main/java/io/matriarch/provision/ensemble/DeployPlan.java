@@ -18,9 +18,15 @@ import tools.jackson.databind.node.ObjectNode;
  * Everything that {@code deploy} would do, as text and as JSON.
  *
  * @param unreachable the members whose hosts could not be inspected
+ * @param hasLostPolicy whether the servers replace an ensemble whose last isolation policy was lost with its data
  */
 public record DeployPlan(
-        int revision, Start start, List<HostPlan> hosts, List<Server> unreachable, List<BackupPlan> backups) {
+        int revision,
+        Start start,
+        List<HostPlan> hosts,
+        List<Server> unreachable,
+        List<BackupPlan> backups,
+        boolean hasLostPolicy) {
     /** The origin of the servers' data. */
     public enum Start {
         EXISTING,
@@ -66,12 +72,23 @@ public record DeployPlan(
         }
     }
 
+    /** Returns the warnings that belong to no host. */
+    public List<String> warnings() {
+        return !hasLostPolicy
+                ? List.of()
+                : List.of("it is unknown whether all revoked keys stay out. The servers know only the revocations and"
+                        + " private subtrees in this directory" + (start == Start.BACKUP ? " and in the backup" : "")
+                        + ". Repeat any later ones that were made with a context, with another copy of the directory,"
+                        + " or by hand. Check them with 'matriarch app list'.");
+    }
+
     public List<String> lines() {
         List<String> lines = new ArrayList<>();
         if (start != Start.EXISTING) {
             lines.add(
                     start == Start.EMPTY ? "Founding a new, EMPTY ensemble." : "Starting all servers from the backup.");
         }
+        warnings().forEach(warning -> lines.add("Warning: " + warning));
         for (HostPlan host : hosts) {
             stepsOf(host).forEach(step -> lines.add(host.server().host() + ": " + step));
         }
@@ -139,6 +156,7 @@ public record DeployPlan(
                 .put("revision", revision)
                 .put("start", start.name().toLowerCase(Locale.ROOT))
                 .put("hasChanges", hasChanges());
+        warnings().forEach(json.putArray("warnings")::add);
         ArrayNode list = json.putArray("hosts");
         for (HostPlan host : hosts) {
             HostState state = host.state();

@@ -98,7 +98,8 @@ public final class Deployment {
                 start,
                 hosts,
                 unreachable,
-                ensemble.backup().plan(start == DeployPlan.Start.BACKUP));
+                ensemble.backup().plan(start == DeployPlan.Start.BACKUP),
+                options.backup != null || options.foundsAgain);
     }
 
     private DeployPlan.Start start(Map<Server, HostState> states, List<Server> unreachable)

@@ -124,6 +124,23 @@ final class PolicyDraft {
         settledLines = List.copyOf(lines);
     }
 
+    /**
+     * Adds the revocations and the private subtrees of {@code recorded} to a backup's policy, unless that is known to be newer. A hand edit
+     * keeps the revision, so an equal one can lack them. A subtree that is private already gets no further owner.
+     */
+    void protect(List<IsolationRule> recorded, long recordedRevision) {
+        if (storedRevision != UNKNOWN && storedRevision > recordedRevision) {
+            return;
+        }
+        List<String> roots = policy().rules().stream()
+                .flatMap(rule -> rule instanceof Owner owner ? Stream.of(owner.path()) : Stream.empty())
+                .toList();
+        recorded.stream()
+                .filter(rule ->
+                        rule instanceof Revocation || (rule instanceof Owner owner && !roots.contains(owner.path())))
+                .forEach(this::add);
+    }
+
     IsolationPolicy policy() {
         return IsolationPolicy.parse(Bytes.utf8(String.join("\n", lines)));
     }

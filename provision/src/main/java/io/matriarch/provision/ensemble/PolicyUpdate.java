@@ -82,15 +82,21 @@ final class PolicyUpdate {
         return draft;
     }
 
-    /** Such a directory may have issued a certificate since, such as for a missing file. That must not make the name active again. */
+    /**
+     * Returns whether the directory has issued a certificate after a revocation that it does not know, as for a missing file or in {@code
+     * init --from}. That must not make the name active again.
+     */
     private static boolean hasMissedRevocation(PolicyDraft draft, EnsembleDirectory directory, App app)
             throws IOException {
         Blueprint blueprint = directory.inventory().blueprint();
-        return blueprint.tls()
-                && !blueprint.companyCa()
-                && app.custody() == Custody.OWN
-                && draft.revokedUpToSeconds(new AppCredentials(directory, app).identity()) > app.revokedUpToSeconds()
-                && draft.validityOf(app.name()) == PolicyDraft.Validity.REVOKED;
+        AppCredentials own = new AppCredentials(directory, app);
+        if (!blueprint.tls() || blueprint.companyCa() || app.custody() != Custody.OWN || !own.exists()) {
+            return false;
+        }
+        long upTo = draft.revokedUpToSeconds(own.identity());
+        return upTo > app.revokedUpToSeconds()
+                && upTo < own.issuedSeconds()
+                && draft.validityOf(app.name()) != PolicyDraft.Validity.ACTIVE;
     }
 
     /** Assigns the subject of the certificate in {@code directory}, if there is one, to the name. */
@@ -128,8 +134,10 @@ final class PolicyUpdate {
     Inventory run(Change change) throws KeeperException, OperationException, IOException, InterruptedException {
         subtrees.protectRoot(inventory.blueprint().tls());
         for (App app : inventory.apps()) {
-            AppCredentials own = new AppCredentials(directory, app);
-            if (own.exists() && hasMissedRevocation(draft, directory, app)) {
+            // A name in an unknown state may have a later certificate in use, which another revocation would cut off.
+            if (hasMissedRevocation(draft, directory, app)
+                    && draft.validityOf(app.name()) == PolicyDraft.Validity.REVOKED) {
+                AppCredentials own = new AppCredentials(directory, app);
                 draft.add(new Revocation(own.issuedSeconds(), own.identity()));
             }
         }
@@ -139,6 +147,7 @@ final class PolicyUpdate {
         String text = draft.text(revision);
         try {
             store(text);
+            directory.savePolicy(draft.policy());
             learn();
         } catch (KeeperException.BadArgumentsException | KeeperException.QuotaExceededException e) {
             throw PolicyZnode.rejected(text, e);

@@ -2,6 +2,7 @@ package io.matriarch.provision.ensemble;
 
 import io.matriarch.backup.archive.Archive;
 import io.matriarch.core.isolation.IsolationPolicy;
+import io.matriarch.core.isolation.IsolationRule;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.FrozenTree;
 import io.matriarch.core.tree.TreeListener;
@@ -28,6 +29,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.apache.zookeeper.ZooDefs;
 
 /**
@@ -44,8 +46,16 @@ final class StartingPolicy {
     }
 
     /** Returns whether the directory has rules that a database could lack. */
-    boolean hasRules() {
-        return !directory.inventory().apps().isEmpty();
+    boolean hasRules() throws IOException {
+        return !directory.inventory().apps().isEmpty() || !recordedRules().isEmpty();
+    }
+
+    private List<IsolationRule> recordedRules() throws IOException {
+        // After deploy --pull, the applications have newer rules than the last policy.
+        return Stream.concat(
+                        directory.inventory().apps().stream().flatMap(app -> app.parsedRules().stream()),
+                        directory.lastPolicy().rules().stream())
+                .toList();
     }
 
     /** Writes a database that has nothing but the policy. */
@@ -81,6 +91,7 @@ final class StartingPolicy {
                 data == null ? null : data.asUtf8(),
                 inventory.blueprint().tls(),
                 inventory.blueprint().companyCa() ? new CompanyCertificates(directory).namesBySubject() : null);
+        draft.protect(recordedRules(), inventory.policyRevision());
         draft.restore(inventory.apps(), inventory.policyRevision());
         long nowMillis = System.currentTimeMillis();
         Bytes text = Bytes.utf8(draft.text(draft.revision(nowMillis)));

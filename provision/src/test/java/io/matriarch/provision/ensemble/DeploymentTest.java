@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.matriarch.admin.connection.TimeLimit;
 import io.matriarch.admin.member.StepRunner;
 import io.matriarch.admin.report.Outcome;
+import io.matriarch.core.isolation.IsolationPolicy;
 import io.matriarch.core.isolation.IsolationRule;
 import io.matriarch.provision.directory.App;
 import io.matriarch.provision.directory.Blueprint;
@@ -13,6 +14,7 @@ import io.matriarch.provision.directory.EnsembleDirectory;
 import io.matriarch.provision.directory.HostFiles;
 import io.matriarch.provision.directory.Inventory;
 import io.matriarch.provision.directory.Inventory.Server;
+import io.matriarch.provision.directory.InventoryFile;
 import io.matriarch.provision.directory.Revisions;
 import io.matriarch.wire.Id;
 import java.io.IOException;
@@ -105,6 +107,15 @@ class DeploymentTest {
         for (FakeHost host : fake.hosts()) {
             host.isRunning = false;
             host.hasData = false;
+        }
+    }
+
+    private static boolean copy(Path backup, Path dataDirectory) {
+        try {
+            PathUtils.copyDirectory(backup, dataDirectory);
+            return true;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -344,14 +355,7 @@ class DeploymentTest {
         directory.save(directory.inventory().with(app));
         Path backup = parent.resolve("backup");
         new StartingPolicy(directory).writeEmpty(backup);
-        restorer = (from, data) -> {
-            try {
-                PathUtils.copyDirectory(from, data);
-                return true;
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        };
+        restorer = DeploymentTest::copy;
         directory.save(directory.inventory().with(app.with(true, List.of(owner, revocation), app.share())));
         loseAllData();
         fake.interruptedAt = "START zk1";
@@ -368,6 +372,74 @@ class DeploymentTest {
                 .hasMessageContaining("still has data");
         deploy(options, true);
         assertThat(fake.hosts()).allMatch(host -> host.isRunning);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void serversThatHaveLostTheirData_getTheProtectionsThatWereWrittenByHand(boolean hasBackup) throws Exception {
+        found(1, 0);
+        directory.save(directory.inventory().withPolicyRevision(5));
+        Path backup = parent.resolve("backup");
+        new StartingPolicy(directory).writeEmpty(backup);
+        restorer = DeploymentTest::copy;
+        IsolationRule named = IsolationRule.parse("private /hr digest:hr:secret");
+        App foreign = new App(
+                "hr",
+                App.Kind.APP,
+                "/hr",
+                null,
+                false,
+                List.of(named.text()),
+                App.Share.UNLIMITED,
+                App.Custody.FOREIGN);
+        directory.save(directory.inventory().with(foreign));
+        List<IsolationRule> unnamed =
+                List.of(IsolationRule.parse("private /legal sasl:ann"), IsolationRule.parse("revoked all sasl:bob"));
+        directory.savePolicy(IsolationPolicy.of(unnamed));
+        loseAllData();
+
+        deploy(new Deployment.Options(false, false, !hasBackup, false, hasBackup ? backup : null, 0), true);
+
+        assertThat(fake.host("zk1").policy.rules()).contains(named).containsAll(unnamed);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void afterTheLossOfAllData_thePlanSaysThatLaterRevocationsAreUnknown(boolean hasBackup) throws Exception {
+        init(1, 0);
+        assertThat(plan().warnings()).isEmpty();
+        deploy();
+        loseAllData();
+
+        DeployPlan plan = deployment(
+                        new Deployment.Options(true, false, !hasBackup, false, hasBackup ? parent : null, 0))
+                .plan();
+
+        assertThat(plan.lines()).anyMatch(line -> line.matches(".*unknown.*revoked.*app list.*"));
+        assertThat(plan.toJson().path("warnings")).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aPull_keepsTheRevocationOfEitherCopy(boolean isRevokedHere) throws Exception {
+        found(1, 0);
+        App app = new App("reports", App.Kind.APP, "/reports", null, isRevokedHere, List.of(), App.Share.UNLIMITED);
+        App other = new App("billing", App.Kind.APP, "/billing", null, false, List.of(), App.Share.UNLIMITED);
+        directory.save(directory.inventory().with(app));
+        Inventory deployed = directory
+                .inventory()
+                .with(app.with(!isRevokedHere, List.of(), app.share()))
+                .with(other)
+                .withPolicyRevision(5);
+        fake.host("zk1").files.put(InventoryFile.NAME, InventoryFile.format(deployed));
+        fake.host("zk1").files.merge(Revisions.NAME, "9 from another\n", String::concat);
+
+        new DirectoryPull(new ManagedEnsemble(directory, directory.admin(), runner, fake, fake), line -> {}).run();
+
+        assertThat(directory.inventory().requireApp("reports").revoked()).isTrue();
+        // The other copy may have revoked this name since its last deploy.
+        assertThat(directory.inventory().requireApp("billing").custody()).isEqualTo(App.Custody.FOREIGN);
+        assertThat(directory.of(other)).doesNotExist();
     }
 
     @Test

@@ -148,7 +148,7 @@ class HostPlanTest {
         assertThat(plan.updated(ManagedFile.JVM))
                 .isEqualTo(
                         "JAVA_HOME=/jdk\n#ZK_SERVER_HEAP=1000\nZK_SERVER_HEAP=\"2g\"\nSERVER_JVMFLAGS=\"-Da.password=hunter2\"\n");
-        DeployPlan whole = new DeployPlan(1, DeployPlan.Start.EXISTING, List.of(plan), List.of(), List.of());
+        DeployPlan whole = new DeployPlan(1, DeployPlan.Start.EXISTING, List.of(plan), List.of(), List.of(), false);
         assertThat(whole.lines() + " " + whole.toJson())
                 .contains("ssl.keyStore.password", "2g")
                 .doesNotContain("hunter2", "dynamicConfigFile");
@@ -270,7 +270,8 @@ class HostPlanTest {
     void aRemovedProtection_isInThePlan(String setting, String option, String named) throws IOException {
         describe(List.of(setting), null, option == null ? List.of() : List.of(option));
 
-        DeployPlan whole = new DeployPlan(1, DeployPlan.Start.EXISTING, List.of(plan(false)), List.of(), List.of());
+        DeployPlan whole =
+                new DeployPlan(1, DeployPlan.Start.EXISTING, List.of(plan(false)), List.of(), List.of(), false);
 
         assertThat(whole.lines())
                 .filteredOn(line -> line.startsWith("Warning"))

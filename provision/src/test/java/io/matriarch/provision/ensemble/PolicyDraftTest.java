@@ -10,6 +10,7 @@ import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Id;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -66,6 +67,21 @@ class PolicyDraftTest {
                 restored(String.join("\n", "# revision 4", BILLING, foreign, "grant w /billing x509:CN=reports"));
         assertThat(lines(draft)).containsExactlyInAnyOrder(BILLING, foreign, REPORTS, GRANT, REVOKED, ADMIN);
         assertThat(draft.revision(NOW)).isEqualTo(RECORDED);
+    }
+
+    @Test
+    void backup_getsNoFurtherOwner_andNoProtectionFromAnOlderDirectory() {
+        List<IsolationRule> recorded = Stream.of("private /billing x509:CN=former", REPORTS, GRANT, ADMIN, REVOKED)
+                .map(IsolationRule::parse)
+                .toList();
+        PolicyDraft same = new PolicyDraft("# revision 5\n" + BILLING, true);
+        PolicyDraft newer = new PolicyDraft("# revision 6\n" + BILLING, true);
+
+        same.protect(recorded, RECORDED);
+        newer.protect(recorded, RECORDED);
+
+        assertThat(lines(same)).containsExactly(BILLING, REPORTS, REVOKED);
+        assertThat(lines(newer)).containsExactly(BILLING);
     }
 
     @Test
