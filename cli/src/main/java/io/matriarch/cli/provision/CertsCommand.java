@@ -63,8 +63,8 @@ public final class CertsCommand extends ProvisionCommand.Group {
             description = {
                 "List the certificates, and the servers and clients that use other ones.%n",
                 "The command fails if a server or a connected client has a certificate that is not in the directory,"
-                        + " if a rotation is unfinished, or if a certificate expires within 30 days or a third of its lifetime, whichever is"
-                        + " shorter.%n",
+                        + " if a rotation is unfinished, or if a certificate expires within 30 days or a third of its"
+                        + " lifetime, whichever is shorter.%n",
                 ProvisionCommand.EXIT_CODES
             },
             footerHeading = "%nExamples:%n",

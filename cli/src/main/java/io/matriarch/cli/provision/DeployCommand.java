@@ -55,8 +55,8 @@ import tools.jackson.databind.node.ObjectNode;
                     + " standalone server, unless that has znodes. A host with an older version is upgraded.",
             "%nWithout ssh, copy ensemble/hosts/HOST to each host in your own way, and run ./setup in it."
                     + " Then run matriarch deploy --ssh none, which waits for the servers and protects the root. Its exit"
-                    + " code says nothing about the hosts' settings and versions. Later commands then say what to copy, and wait for it. To apply new settings or software, run ./setup update"
-                    + " on one host at a time."
+                    + " code says nothing about the hosts' settings and versions. Later commands then say what to copy,"
+                    + " and wait for it. To apply new settings or software, run ./setup update on one host at a time."
         })
 public final class DeployCommand extends DirectoryCommand.Only {
     @Option(names = "--yes", description = "Restart servers without asking.")

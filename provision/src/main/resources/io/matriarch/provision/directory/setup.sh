@@ -65,7 +65,8 @@ has_database() { [ -n "$(ls -A "$1/version-2" 2> /dev/null)" ]; }
 # Prints the dataLogDir of the installed server, as its own scripts read it. No configuration file is executed.
 log_directory() {
     # shellcheck disable=SC2016
-    ZOOBINDIR=$home/bin ZOOCFGDIR=/dev/null sh -c '. "$ZOOBINDIR/zkEnv.sh"; zoo_value dataLogDir "$1"' sh "$conf/zoo.cfg" 2> /dev/null || true
+    ZOOBINDIR=$home/bin ZOOCFGDIR=/dev/null sh -c '. "$ZOOBINDIR/zkEnv.sh"; zoo_value dataLogDir "$1"' sh "$conf/zoo.cfg" \
+        2> /dev/null || true
 }
 
 # The server's user can create links in its directories, so root does not write there.
