@@ -221,14 +221,20 @@ const CASES = {
     await page.open('tree/vault');
     await page.click('Sign in');
     await page.signIn('ann', 'wrong');
-    await page.shows('The password is wrong');
+    await page.shows('Either the password is wrong');
+    await page.click('Close');
+    await page.click('ann (unverified)');
+    await page.click('Sign out');
+    await page.click('Sign in');
     await page.signIn('ann', password);
     await page.shows('the payroll');
     await page.click('ann');
     await page.click('Sign out');
     await page.shows('does not allow you to read');
 
-    await page.open('overview');
+    await api.create(['/of-bob'], '');
+    await api.permit('/of-bob', digest('bob', 'secret'));
+    await page.open('tree/of-bob');
     await page.click('Sign in');
     await page.signIn('ann', password);
     await page.shows('not verified');

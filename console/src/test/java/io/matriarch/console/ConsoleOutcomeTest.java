@@ -185,10 +185,18 @@ class ConsoleOutcomeTest {
         create("/public", digest("ann:secret", Perms.ALL), anyone(Perms.READ));
         for (String path : List.of("/private", "/public")) {
             assertThat(outcome("GET", "identity?path=" + path, "", ANN)).isEqualTo("done");
-            assertThat(outcome("GET", "identity?path=" + path, "", Api.CREDENTIALS, "digest:ann:wrong"))
-                    .isEqualTo("not_done");
         }
+        assertThat(outcome("GET", "identity?path=/public", "", Api.CREDENTIALS, "digest:ann:wrong"))
+                .isEqualTo("not_done");
         assertThat(outcome("GET", "identity", "", ANN)).isEqualTo("unknown");
+    }
+
+    @Test
+    void unreadableZnode_neitherConfirmsNorRefutesAPassword() throws Exception {
+        create("/of-bob", digest("bob:secret", Perms.ALL));
+        assertThat(outcome("GET", "identity?path=/of-bob", "", ANN)).isEqualTo("unknown");
+        assertThat(outcome("GET", "identity?path=/of-bob", "", Api.CREDENTIALS, "digest:bob:wrong"))
+                .isEqualTo("unknown");
     }
 
     @ParameterizedTest

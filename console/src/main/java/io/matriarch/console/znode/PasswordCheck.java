@@ -26,46 +26,45 @@ public final class PasswordCheck {
 
     private PasswordCheck() {}
 
-    /** Checks {@code path} and its ancestors. Only {@code path} itself can show that the credentials fail, and the root never does. */
+    /** Checks {@code path} and its ancestors. Only {@code path} itself can show that the password is wrong, and the root never does. */
     public static ObjectNode run(ZooKeeper signedIn, ZooKeeper anonymous, String user, String path)
             throws KeeperException, InterruptedException {
-        String failure = null;
+        ObjectNode unconfirmed = result(
+                Outcome.UNKNOWN,
+                "The servers accept any password, and the ACLs up to " + path + " do not confirm this one."
+                        + " Open a znode that only " + user + " may read to verify it.");
         for (String at = path; ; at = ZnodePath.parentOrRoot(at)) {
             try {
                 List<ACL> acl = aclOrNull(signedIn, at);
                 if (access(acl).compareTo(access(aclOrNull(anonymous, at))) > 0) {
                     return result(Outcome.DONE, "The ACL of " + at + " confirms the password.");
-                } else if (at.equals(path) && !at.equals("/")) {
-                    failure = failure(acl, user, at);
+                } else if (at.equals(path) && acl == null) {
+                    unconfirmed = result(
+                            Outcome.UNKNOWN,
+                            "These credentials do not give access to " + path
+                                    + ". Either the password is wrong, or the ACL does not name " + user + ".");
+                } else if (at.equals(path) && !at.equals("/") && acl != null && disproves(acl, user)) {
+                    unconfirmed = result(
+                            Outcome.NOT_DONE,
+                            "The password is wrong. It does not match the entry for " + user + " in the ACL of " + path
+                                    + ".");
                 }
             } catch (KeeperException.NoNodeException e) {
                 // An ancestor may still decide.
             }
             if (at.equals("/")) {
-                break;
+                return unconfirmed;
             }
         }
-        return failure != null
-                ? result(Outcome.NOT_DONE, failure)
-                : result(
-                        Outcome.UNKNOWN,
-                        "The servers accept any password, and the ACLs up to " + path + " do not confirm this one."
-                                + " Open a znode that only " + user + " may read to verify it.");
     }
 
-    private static @Nullable String failure(@Nullable List<ACL> acl, String user, String path) {
-        if (acl == null) {
-            return "These credentials do not give access to " + path
-                    + ". The password is wrong, or the ACL does not name " + user + ".";
-        }
+    /** With the right password, the ADMIN permission would have revealed the hashes. */
+    private static boolean disproves(List<ACL> acl, String user) {
         List<ACL> own = acl.stream()
                 .filter(entry ->
                         NewAcls.isMasked(entry) && entry.getId().getId().equals(user + ":x"))
                 .toList();
-        // With the right password, the ADMIN permission would have revealed the hashes.
-        return !own.isEmpty() && own.stream().allMatch(entry -> (entry.getPerms() & Perms.ADMIN) != 0)
-                ? "The password is wrong. It does not match the entry for " + user + " in the ACL of " + path + "."
-                : null;
+        return !own.isEmpty() && own.stream().allMatch(entry -> (entry.getPerms() & Perms.ADMIN) != 0);
     }
 
     private static @Nullable List<ACL> aclOrNull(ZooKeeper client, String path)
