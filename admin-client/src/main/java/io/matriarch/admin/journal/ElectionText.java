@@ -116,8 +116,8 @@ public final class ElectionText {
     private String later(ServerEpisode term) {
         String server = "server " + term.sid();
         return term.epoch() == null
-                ? server + " has been looking since " + Instants.offset(term.fromMicros() - zeroMicros)
-                        + " ms and has not joined."
+                ? server + " started looking at " + Instants.offset(term.fromMicros() - zeroMicros)
+                        + " ms, and recorded no join."
                 : server + " joined at " + Instants.offset(term.servingMicros() - zeroMicros)
                         + " ms, after looking for " + Instants.span(term.servingMicros() - term.fromMicros()) + ".";
     }
@@ -269,9 +269,9 @@ public final class ElectionText {
         } else if (offset.aheadMicros() == 0) {
             return offset.errorMicros() == 0
                     ? server + " is the reference"
-                    : server + " agrees within " + Instants.span(offset.errorMicros());
+                    : server + " agreed within " + Instants.span(offset.errorMicros());
         }
-        return server + (offset.aheadMicros() < 0 ? " is behind by " : " is ahead by ")
+        return server + (offset.aheadMicros() < 0 ? " was behind by " : " was ahead by ")
                 + Instants.span(Math.abs(offset.aheadMicros())) + " +/- "
                 + Instants.span(offset.errorMicros());
     }

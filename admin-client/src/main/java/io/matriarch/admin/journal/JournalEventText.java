@@ -7,7 +7,7 @@ import io.matriarch.wire.election.PeerState;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Formats journal events as text. The caller prefixes the server id. */
+/** Formats journal events as text, in the past tense. The caller prefixes the server id. */
 final class JournalEventText {
     private JournalEventText() {}
 
@@ -16,77 +16,89 @@ final class JournalEventText {
         return switch (event) {
             case JournalEntry e -> of(e);
             case TraceEvent.LeaderLost e ->
-                "loses its leader " + e.leader() + " (last contact " + e.millisSinceHeard() + " ms earlier): "
+                "lost its leader " + e.leader() + " (last contact " + e.millisSinceHeard() + " ms earlier): "
                         + e.reason();
-            case TraceEvent.RoleChanged e -> Phase.isResignation(e) ? "steps down: " + e.reason() : null;
+            case TraceEvent.RoleChanged e -> Phase.isResignation(e) ? "stepped down: " + e.reason() : null;
             case TraceEvent.ElectionStarted e -> started(e);
             case TraceEvent.VoteChanged e ->
-                "adopts the vote for " + e.to().leader() + " from server " + e.because() + ": "
-                        + e.rule().words();
+                "adopted the vote for " + e.to().leader() + " from server " + e.because() + ": " + words(e.rule());
             case TraceEvent.VoteReceived _ -> null;
-            case TraceEvent.PeerKnownDown e -> "finds that server " + e.peer() + " is down: connection refused";
+            case TraceEvent.PeerKnownDown e -> "found that server " + e.peer() + " was down: connection refused";
             case TraceEvent.QuorumAgreed e ->
-                "sees a quorum for " + e.vote().leader() + ": " + e.votes() + " of " + e.voters() + " votes";
+                "saw a quorum for " + e.vote().leader() + ": " + e.votes() + " of " + e.voters() + " votes";
             case TraceEvent.LeaderDecided e -> decided(e);
             case TraceEvent.DecisionDropped e ->
-                "abandons its decision for " + e.vote().leader() + ": " + e.reason();
+                "abandoned its decision for " + e.vote().leader() + ": " + e.reason();
             case TraceEvent.LeaderUnreachable e ->
-                "skips server " + e.leader() + ", which was elected but could not be followed for " + e.triedMillis()
+                "skipped server " + e.leader() + ", which was elected but could not be followed for " + e.triedMillis()
                         + " ms: " + e.problem();
             case TraceEvent.LeaderNotFollowed e ->
-                "withdraws as a candidate: no server connected to its quorum port within " + e.waitedMillis() + " ms";
+                "withdrew as a candidate: no server connected to its quorum port within " + e.waitedMillis() + " ms";
             case TraceEvent.VotePassedOver e ->
-                "skips server " + e.vote().leader() + ", which it recently failed to follow";
+                "skipped server " + e.vote().leader() + ", which it had recently failed to follow";
             case TraceEvent.VoteDeferred e ->
-                "defers the vote for " + e.vote().leader() + " from server " + e.from() + ": a quorum has agreed on "
+                "deferred the vote for " + e.vote().leader() + " from server " + e.from() + ": a quorum had agreed on "
                         + e.leader();
-            case TraceEvent.CandidacyChanged e -> e.sentence();
+            case TraceEvent.CandidacyChanged e ->
+                e.isCandidate()
+                        ? "became a candidate again: its quorum port was free"
+                        : "withdrew as a candidate, because its quorum port was unavailable: " + e.problem();
             case TraceEvent.PhaseEntered e ->
                 e.phase().equals("broadcast")
-                        ? "starts serving in epoch " + e.epoch()
-                        : "enters " + e.phase() + " of epoch " + e.epoch();
+                        ? "started serving in epoch " + e.epoch()
+                        : "entered " + e.phase() + " of epoch " + e.epoch();
             case TraceEvent.LeaderEstablished e ->
-                "is the leader of epoch " + e.epoch() + ", starting from zxid " + e.history();
+                "became the leader of epoch " + e.epoch() + ", starting from zxid " + e.history();
             case TraceEvent.LearnerSynced e -> synced(sid, e);
-            case TraceEvent.FirstCommit e -> "sees the first write of epoch " + e.epoch() + " committed, " + e.zxid();
+            case TraceEvent.FirstCommit e -> "committed the first write of epoch " + e.epoch() + ", " + e.zxid();
             case TraceEvent.EpochRolledOver e ->
-                "continues as the leader in epoch " + e.epoch() + " without an election, starting from zxid "
+                "continued as the leader in epoch " + e.epoch() + " without an election, starting from zxid "
                         + e.history();
             case TraceEvent.LeadHandedOver e ->
-                "transfers leadership to server " + e.successor() + ", last committed zxid " + e.last();
-            case TraceEvent.Warning e -> "warns: " + e.text();
-            default -> "reports: " + event; // an event type added by a later release
+                "transferred leadership to server " + e.successor() + ", last committed zxid " + e.last();
+            case TraceEvent.Warning e -> "warned: " + e.text();
+            default -> "reported: " + event; // an event type added by a later release
         };
     }
 
     private static @Nullable String of(JournalEntry entry) {
         if (entry instanceof JournalEntry.Started e) {
-            return "starts with last zxid " + zxid(e.lastLogged()) + " in epoch " + e.currentEpoch();
+            return "started with last zxid " + zxid(e.lastLogged()) + " in epoch " + e.currentEpoch();
         } else if (entry instanceof JournalEntry.Stopped e) {
-            return "stops: " + e.reason();
+            return "stopped: " + e.reason();
         }
         return null;
     }
 
     private static String started(TraceEvent.ElectionStarted e) {
         return e.ownVote().leader().value() < 0
-                ? "queries the other servers for the leader"
-                : "votes for itself " + vote(e.ownVote()) + " in round " + e.round();
+                ? "queried the other servers for the leader"
+                : "voted for itself " + vote(e.ownVote()) + " in round " + e.round();
     }
 
     private static String decided(TraceEvent.LeaderDecided e) {
         String role = e.as() == PeerState.LEADING
-                ? "decides to lead"
-                : "decides to " + (e.as() == PeerState.OBSERVING ? "observe " : "follow ")
+                ? "decided to lead"
+                : "decided to " + (e.as() == PeerState.OBSERVING ? "observe " : "follow ")
                         + e.vote().leader();
-        return role + ": " + e.rule().words();
+        return role + ": "
+                + switch (e.rule()) {
+                    case ALL_HEARD -> "all voters responded and none had a better vote";
+                    case REST_DOWN -> "the remaining voters were known to be down";
+                    case WAIT_OVER, LEADER_WORD, DESIGNATED -> e.rule().words();
+                };
+    }
+
+    /** The core words its rules for the log, which describes the present. */
+    static String words(TraceEvent.VoteRule rule) {
+        return rule == TraceEvent.VoteRule.ESTABLISHED_LEADER ? "joined an established leader" : rule.words();
     }
 
     /** Only the leader's event is shown, because the learner reports the same synchronization. */
     private static @Nullable String synced(long sid, TraceEvent.LearnerSynced e) {
         return e.learner().value() == sid
                 ? null
-                : "synchronizes server " + e.learner() + " up to " + e.upTo() + " ("
+                : "synchronized server " + e.learner() + " up to " + e.upTo() + " ("
                         + e.how().toUpperCase(Locale.ROOT) + ")";
     }
 

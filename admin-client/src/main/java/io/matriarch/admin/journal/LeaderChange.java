@@ -72,7 +72,7 @@ record LeaderChange(@Nullable Long before, @Nullable Long leader, String how) {
         } else if (election.isSuccession()) {
             return "The previous leader chose it, so no election was needed.";
         }
-        String reason = leader == null ? "a quorum voted for it" : WhyLeads.pastReason(election, leader);
+        String reason = leader == null ? "a quorum voted for it" : WhyLeads.reason(election, leader);
         return reason.substring(0, 1).toUpperCase(Locale.ROOT) + reason.substring(1) + ".";
     }
 }

@@ -214,30 +214,30 @@ final class Reasons {
 
     private String comparison(TraceEvent.Vote vote, TraceEvent.Vote winner, TimedEvent own) {
         if (vote.peerEpoch() < winner.peerEpoch()) {
-            return "has an older epoch";
+            return "had an older epoch";
         } else if (vote.peerEpoch() == winner.peerEpoch() && winner.zxid().isAfter(vote.zxid())) {
             long missing = winner.zxid().value() - vote.zxid().value();
             return vote.zxid().epoch() == winner.zxid().epoch()
-                    ? "lacks " + missing + (missing == 1 ? " transaction" : " transactions") + " that the leader has"
-                    : "has an older zxid";
+                    ? "lacked " + missing + (missing == 1 ? " transaction" : " transactions") + " that the leader had"
+                    : "had an older zxid";
         } else if (vote.equals(winner) || vote.leader().equals(winner.leader())) {
             return "was for the leader";
         } else if (vote.peerEpoch() == winner.peerEpoch()
                 && vote.zxid().equals(winner.zxid())
                 && vote.leader().compareTo(winner.leader()) < 0) {
-            return "has the same history and a lower server id";
+            return "had the same history and a lower server id";
         }
         boolean isDeferred = election.moments().stream()
                 .anyMatch(moment -> moment.event() instanceof TraceEvent.VoteDeferred deferred
                         && deferred.vote().leader().equals(vote.leader())
                         && deferred.leader().equals(winner.leader()));
         if (isDeferred) {
-            return "is better, but arrived after a quorum had agreed on server " + winner.leader();
+            return "was better, but arrived after a quorum had agreed on server " + winner.leader();
         }
         TimedEvent decided = election.decision();
         return decided != null && own.micros() > decided.micros()
-                ? "is better, but arrived " + Instants.span(own.micros() - decided.micros()) + " after the decision"
-                : "is better, but was not counted: another leader was designated, or it was not a candidate";
+                ? "was better, but arrived " + Instants.span(own.micros() - decided.micros()) + " after the decision"
+                : "was better, but was not counted: another leader was designated, or it was not a candidate";
     }
 
     /** Returns the server's initial vote for itself, from its own journal or as first received by another server. */

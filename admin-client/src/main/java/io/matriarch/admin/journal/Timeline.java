@@ -132,7 +132,7 @@ public final class Timeline {
 
     private void lane(long sid, double y) {
         svg.text(20, y + 34, "server " + sid, "font-weight=\"bold\"");
-        String role = Long.valueOf(sid).equals(election.leader()) ? "leads" : election.isVoter(sid) ? "" : "observer";
+        String role = Long.valueOf(sid).equals(election.leader()) ? "elected" : election.isVoter(sid) ? "" : "observer";
         svg.text(20, y + 50, role, "font-size=\"11\" fill=\"#555\"");
         for (Lane.Interval interval : Lane.of(election, sid, fromMicros, toMicros)) {
             double x = scale.at(interval.fromMicros());
@@ -276,10 +276,10 @@ public final class Timeline {
         x = legendText(x, y, "adopted vote");
         svg.diamond(x + MARK, y - 4, MARK + 1, "fill=\"#7a4fb5\"");
         inMark(x + MARK, y - 4, "Q", "#fff");
-        x = legendText(x, y, "sees a quorum");
+        x = legendText(x, y, "saw a quorum");
         svg.rect(x, y - 4 - MARK, 2 * MARK, 2 * MARK, "fill=\"#333\"");
         inMark(x + MARK, y - 4, "L", "#fff");
-        legendText(x, y, "decides to lead (L) or follow (F)");
+        legendText(x, y, "decided to lead (L) or follow (F)");
         x = LEFT - 90;
         y += 24;
         svg.line(x, y - 4, x + 2 * MARK, y - 4, "stroke=\"#c77700\" stroke-width=\"1.8\"");

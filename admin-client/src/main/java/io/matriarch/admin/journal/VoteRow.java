@@ -10,7 +10,7 @@ import java.util.List;
  *
  * @param micros the time of the event
  * @param sid the server that recorded it
- * @param what "casts", "hears N" or "changes to"
+ * @param what "cast", "heard N" or "changed to"
  * @param vote the vote
  * @param why the trigger of the election, the rule that changed the vote, or the state of a sender that is not looking; otherwise ""
  */
@@ -22,17 +22,13 @@ record VoteRow(long micros, long sid, String what, TraceEvent.Vote vote, String 
         for (TimedEvent moment : election.moments()) {
             Record event = moment.event();
             if (event instanceof TraceEvent.ElectionStarted e) {
-                rows.add(new VoteRow(moment.micros(), moment.sid(), "casts", e.ownVote(), e.trigger()));
+                rows.add(new VoteRow(moment.micros(), moment.sid(), "cast", e.ownVote(), e.trigger()));
             } else if (event instanceof TraceEvent.VoteReceived e) {
                 String settled = e.state() == PeerState.LOOKING ? "" : e.state().toString();
-                rows.add(new VoteRow(moment.micros(), moment.sid(), "hears " + e.from(), e.vote(), settled));
+                rows.add(new VoteRow(moment.micros(), moment.sid(), "heard " + e.from(), e.vote(), settled));
             } else if (event instanceof TraceEvent.VoteChanged e) {
                 rows.add(new VoteRow(
-                        moment.micros(),
-                        moment.sid(),
-                        "changes to",
-                        e.to(),
-                        e.rule().words()));
+                        moment.micros(), moment.sid(), "changed to", e.to(), JournalEventText.words(e.rule())));
             }
         }
         return rows;

@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Explains in one sentence why a server leads. {@link Reasons} gives the details. */
+/** Explains in one sentence why a server became the leader. {@link Reasons} gives the details. */
 public final class WhyLeads {
     /** Orders votes by epoch and zxid, without the server id that breaks ties (ELECTION-3.3). */
     private static final Comparator<TraceEvent.Vote> BY_HISTORY =
@@ -21,19 +21,15 @@ public final class WhyLeads {
         }
         Long before = Phase.previousLeader(election);
         if (election.isSuccession()) {
-            return Optional.of("Server " + leader + " leads because "
+            return Optional.of("Server " + leader + " became the leader because "
                     + (before == null ? "the previous leader" : "server " + before)
                     + " transferred leadership to it.");
         }
-        return Optional.of("Server " + leader + " leads because " + reason(election, leader, false)
+        return Optional.of("Server " + leader + " became the leader because " + reason(election, leader)
                 + (before == null || before.equals(leader) ? "." : "; server " + before + " was the previous leader."));
     }
 
-    static String pastReason(Election election, long leader) {
-        return reason(election, leader, true);
-    }
-
-    private static String reason(Election election, long leader, boolean isPast) {
+    static String reason(Election election, long leader) {
         TraceEvent.Vote winner = election.winner();
         int older = 0;
         int equal = 0;
@@ -52,11 +48,9 @@ public final class WhyLeads {
         if (older == 0 && equal == 0) {
             return "a quorum voted for it";
         } else if (older == 0) {
-            return isPast
-                    ? "all servers that voted had the same history, and its id was the highest"
-                    : "all servers that voted have the same history, and its id is the highest";
+            return "all servers that voted had the same history, and its id was the highest";
         }
-        return (isPast ? "it had " : "it has ")
+        return "it had "
                 + (equal == 0
                         ? "the newest history of all servers that voted"
                         : "the highest id among the servers that voted with the newest history");
@@ -66,8 +60,8 @@ public final class WhyLeads {
     static TraceEvent.@Nullable Vote voteForItself(Election election, long sid) {
         return VoteRow.of(election).stream()
                 .filter(row -> row.vote().leader().value() == sid)
-                .filter(row -> (row.sid() == sid && row.what().equals("casts"))
-                        || (row.what().equals("hears " + sid) && row.why().isEmpty()))
+                .filter(row -> (row.sid() == sid && row.what().equals("cast"))
+                        || (row.what().equals("heard " + sid) && row.why().isEmpty()))
                 .map(VoteRow::vote)
                 .findFirst()
                 .orElse(null);

@@ -169,7 +169,7 @@ class ElectionsTest {
 
         assertThat(elections).hasSize(1);
         assertThat(ElectionText.of(elections.get(0), 100))
-                .contains("  Later      server 3 has been looking since +900.00 ms and has not joined.");
+                .contains("  Later      server 3 started looking at +900.00 ms, and recorded no join.");
     }
 
     @Test
@@ -256,8 +256,8 @@ class ElectionsTest {
 
         assertThat(new Reasons(election).others())
                 .containsExactly(
-                        new Reasons.Other(1, "its vote (1, 0x5, 1) lacks 2 transactions that the leader has"),
-                        new Reasons.Other(3, "its vote (0, 0x9, 3) has an older epoch"));
+                        new Reasons.Other(1, "its vote (1, 0x5, 1) lacked 2 transactions that the leader had"),
+                        new Reasons.Other(3, "its vote (0, 0x9, 3) had an older epoch"));
     }
 
     @Test
@@ -332,7 +332,7 @@ class ElectionsTest {
                         "  Others     server 1: it was not the target of the transfer.")
                 .anyMatch(line -> line.startsWith(
                         "  Trigger    Server 1 was the previous leader. It stepped down:" + " handed over"))
-                .anyMatch(line -> line.endsWith("1       transfers leadership to server 2, last committed zxid 0x9"));
+                .anyMatch(line -> line.endsWith("1       transferred leadership to server 2, last committed zxid 0x9"));
         assertThat(Phase.of(election)).extracting(Phase::name).containsExactly(Phase.SYNCHRONIZATION);
     }
 

@@ -92,7 +92,7 @@ class GoldenTest {
                 .filteredOn(line -> line.contains("same epoch and zxid, higher server id"))
                 .hasSize(1);
         assertThat(String.join("\n", ElectionText.withVotes(election, 200)))
-                .contains("hears 1")
+                .contains("heard 1")
                 .containsOnlyOnce("same epoch and zxid, higher server id");
     }
 }

@@ -47,7 +47,7 @@ class ExplainCommandTest {
             assertThat(explain("--servers", ensemble.connectString(), "--svg", directory + "/e.svg"))
                     .isZero();
             assertThat(out.toString())
-                    .startsWith("Server " + next.sid() + " leads because ")
+                    .startsWith("Server " + next.sid() + " became the leader because ")
                     .contains(
                             "server " + next.sid() + " became the leader at",
                             "Server " + dead.sid() + " was the previous leader.",

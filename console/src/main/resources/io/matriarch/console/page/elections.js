@@ -177,7 +177,7 @@ function board(e, start, base) {
     const votes = e.ids.map((id) => e.ballots.findLast(([when, voter]) => voter === id && when <= now)?.[2]);
     states.forEach((label, i) => {
       const does = e.lanes[i].findLast(([when]) => when <= now)?.[1] ?? 'untold';
-      label.textContent = does === 'looks' && votes[i] ? `votes for ${votes[i]}`
+      label.textContent = does === 'looks' && votes[i] ? `voted for ${votes[i]}`
         : does === 'down' && e.ids[i] === e.before ? e.how : WORDS[does] ?? does;
     });
     tally.textContent = e.ballots.length
