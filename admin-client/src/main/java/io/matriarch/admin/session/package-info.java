@@ -1,5 +1,6 @@
 /**
- * Lists the sessions of an ensemble and closes one, for {@code ensemble sessions} and {@code ensemble close-session}.
+ * Lists the sessions of an ensemble and closes one, for {@code ensemble sessions} and {@code ensemble close-session}. The console shares
+ * the parser of the four-letter words.
  *
  * <p>Source: docs/guide/monitoring.md.
  */

@@ -2,6 +2,7 @@ package io.matriarch.admin.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.matriarch.admin.report.Outcome;
 import java.io.IOException;
@@ -50,11 +51,17 @@ class EnsembleSessionsTest {
                  host/[0:0:0:0:0:0:0:1]:9[1](queued=0,recved=2,sent=2,sid=0xb,lop=SESS,est=18,to=30000)
                 """;
 
-        assertThat(WordListing.parseConnections("a", response))
+        assertThat(WordListing.parseConnections(response))
+                .extracting(
+                        WordListing.Connection::sessionId, WordListing.Connection::address, one -> one.number("est"))
                 .containsExactly(
-                        new SessionRow(
-                                0xff0000000000000aL, null, new SessionRow.Client("10.0.0.7:4122", "a", 17, null, null)),
-                        new SessionRow(0xb, null, new SessionRow.Client("[0:0:0:0:0:0:0:1]:9", "a", 18, null, null)));
+                        tuple(0xff0000000000000aL, "10.0.0.7:4122", 17L), tuple(0xbL, "[0:0:0:0:0:0:0:1]:9", 18L));
+    }
+
+    @Test
+    void wchcListsThePathsOfEachSession() {
+        assertThat(WordListing.parsePaths("0xa\n\t/a\n\t/b c\n0xb\n\t/a\n\n\t/of-nobody\n"))
+                .isEqualTo(Map.of(0xaL, List.of("/a", "/b c"), 0xbL, List.of("/a")));
     }
 
     @Test

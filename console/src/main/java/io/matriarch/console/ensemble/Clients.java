@@ -3,6 +3,7 @@ package io.matriarch.console.ensemble;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.Credentials;
 import io.matriarch.admin.report.Outcome;
+import io.matriarch.admin.session.WordListing;
 import io.matriarch.admin.status.EnsembleOverview;
 import io.matriarch.console.access.SessionPool;
 import io.matriarch.console.access.VisiblePaths;
@@ -12,14 +13,13 @@ import io.matriarch.console.znode.Writes;
 import io.matriarch.server.admin.PageServer;
 import io.matriarch.server.json.Json;
 import io.matriarch.wire.ZnodePath;
+import io.matriarch.wire.text.Hex;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.zookeeper.KeeperException;
 import org.jspecify.annotations.Nullable;
@@ -28,9 +28,6 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Lists connected clients, busiest first and the console itself last. The data comes from {@code cons} and {@code dump}. */
 public final class Clients {
-    /** Matches a line of {@code cons}: {@code /10.0.0.7:4122[1](queued=0,recved=12,sent=12,sid=0x1000a,…,to=30000,…)}. */
-    private static final Pattern LINE = Pattern.compile("^ *\\S*?/(\\S+)\\[\\d+]\\((.*)\\)$");
-
     /** Names the words of all views, so that one rolling restart is enough. */
     public static final String WHITELIST_ADVICE = "Append cons,dump,busy,wchc to the value of 4lw.commands.whitelist.";
 
@@ -70,14 +67,21 @@ public final class Clients {
     public record Query(String find, int maxEphemerals, boolean isWatching) {}
 
     /** One connection. {@code requests} is the rate per second since the previous poll, or -1 on the first poll. */
-    private record Client(String address, String server, Map<String, String> fields, long atNanos, double requests) {
+    private record Client(WordListing.Connection connection, Address server, long atNanos, double requests) {
         long field(String name) {
-            String text = fields.getOrDefault(name, "");
-            return text.matches("\\d{1,18}") ? Long.parseLong(text) : -1;
+            return connection.number(name);
+        }
+
+        String address() {
+            return connection.address();
+        }
+
+        long id() {
+            return connection.sessionId();
         }
 
         String session() {
-            return fields.getOrDefault("sid", "");
+            return Hex.of(id());
         }
     }
 
@@ -99,15 +103,9 @@ public final class Clients {
                 silent.add(server.toString());
                 continue;
             }
-            answer.lines().forEach(line -> {
-                Matcher parts = LINE.matcher(line);
-                if (parts.matches()) {
-                    found.add(client(parts.group(1), server.toString(), parts.group(2)));
-                }
-            });
+            WordListing.parseConnections(answer).forEach(connection -> found.add(client(connection, server)));
             dump = dump == null ? monitor.sendWord(server, "dump") : dump;
         }
-        found.removeIf(client -> client.session().isEmpty());
         found.sort(Comparator.comparingDouble(Client::requests).reversed().thenComparing(Client::address));
         Map<String, Client> now = new HashMap<>();
         found.forEach(client -> now.put(client.session(), client));
@@ -130,22 +128,14 @@ public final class Clients {
         return new Listing(found, ephemerals, ephemerals.positions(), silent, omissions);
     }
 
-    private Client client(String address, String server, String text) {
-        Map<String, String> fields = new HashMap<>();
-        for (String field : text.split(",")) {
-            int equals = field.indexOf('=');
-            if (equals > 0) {
-                fields.put(field.substring(0, equals), field.substring(equals + 1));
-            }
-        }
-        Client now = new Client(address, server, fields, System.nanoTime(), -1);
+    private Client client(WordListing.Connection connection, Address server) {
+        Client now = new Client(connection, server, System.nanoTime(), -1);
         Client last = before.get(now.session());
         if (last == null || last.field("recved") > now.field("recved")) {
             return now;
         }
         double seconds = Math.max(1, now.atNanos() - last.atNanos()) / 1e9;
-        return new Client(
-                address, server, fields, now.atNanos(), (now.field("recved") - last.field("recved")) / seconds);
+        return new Client(connection, server, now.atNanos(), (now.field("recved") - last.field("recved")) / seconds);
     }
 
     /** Returns the clients that match the query, with the paths that the caller may see. */
@@ -155,7 +145,7 @@ public final class Clients {
         Set<String> hits = query.find().isEmpty()
                 ? Set.of()
                 : Set.copyOf(visible.ofRecent(now.clients().stream()
-                        .flatMap(client -> now.ephemerals().of(client.session()).stream())
+                        .flatMap(client -> now.ephemerals().of(client.id()).stream())
                         .filter(path -> path.contains(query.find()))
                         .toList()));
         Set<String> own = ownSessions.sessionIds();
@@ -163,13 +153,13 @@ public final class Clients {
         List<Client> matching = now.clients().stream()
                 .filter(client -> client.address().contains(query.find())
                         || client.session().contains(query.find())
-                        || now.ephemerals().of(client.session()).stream().anyMatch(hits::contains))
+                        || now.ephemerals().of(client.id()).stream().anyMatch(hits::contains))
                 .sorted(Comparator.comparing((Client client) -> !client.equals(owner))
                         .thenComparing(client -> own.contains(client.session())))
                 .toList();
         List<Client> listed = first(matching, MAX_LISTED);
         visible.check(listed.stream()
-                .flatMap(client -> first(now.ephemerals().of(client.session()), query.maxEphemerals()).stream())
+                .flatMap(client -> first(now.ephemerals().of(client.id()), query.maxEphemerals()).stream())
                 .toList());
         ObjectNode root =
                 Json.MAPPER.createObjectNode().put("total", now.clients().size());
@@ -182,7 +172,7 @@ public final class Clients {
         for (Client client : listed) {
             ObjectNode node = list.addObject().put("console", own.contains(client.session()));
             one(node, client);
-            List<String> owned = now.ephemerals().of(client.session());
+            List<String> owned = now.ephemerals().of(client.id());
             List<String> checked = first(owned, query.maxEphemerals());
             List<String> readable = visible.ofRecent(checked);
             List<String> shown = Stream.concat(
@@ -218,7 +208,7 @@ public final class Clients {
     /** Returns the client that owns the znode {@code wanted}, or the first sequential child of it. */
     private static @Nullable Client owner(Listing now, Set<String> visible, String wanted) {
         return now.clients().stream()
-                .filter(client -> now.ephemerals().of(client.session()).stream()
+                .filter(client -> now.ephemerals().of(client.id()).stream()
                         .filter(path -> visible.contains(path) && isAt(now, path, wanted))
                         .anyMatch(path -> path.equals(wanted) || now.positions().getOrDefault(path, -1) == 0))
                 .findFirst()
@@ -228,7 +218,7 @@ public final class Clients {
     private static long waiting(Listing now, Set<String> visible, String wanted, Client owner) {
         return now.clients().stream()
                 .filter(client -> !client.equals(owner))
-                .filter(client -> now.ephemerals().of(client.session()).stream()
+                .filter(client -> now.ephemerals().of(client.id()).stream()
                         .anyMatch(path -> visible.contains(path) && isAt(now, path, wanted)))
                 .count();
     }
@@ -258,7 +248,7 @@ public final class Clients {
     private static void one(ObjectNode node, Client client) {
         node.put("client", client.address())
                 .put("session", client.session())
-                .put("server", client.server())
+                .put("server", client.server().toString())
                 .put("timeoutMillis", client.field("to"))
                 .put("establishedMillis", client.field("est"))
                 .put("lastAnswerMillis", client.field("lresp"))
@@ -272,11 +262,11 @@ public final class Clients {
     private void watches(ObjectNode node, Client client, VisiblePaths visible) throws InterruptedException {
         List<String> paths = null;
         if (server != null) {
-            paths = ChangeLog.await(server.watchesOf(ChangeLog.parseSessionId(client.session())), null);
+            paths = ChangeLog.await(server.watchesOf(client.id()), null);
         }
-        String answer = paths == null ? monitor.sendWord(Address.parse(client.server()), "wchc") : null;
+        String answer = paths == null ? monitor.sendWord(client.server(), "wchc") : null;
         if (answer != null && !answer.contains("not in the whitelist")) {
-            paths = new SessionPaths(answer).of(client.session());
+            paths = new SessionPaths(answer).of(client.id());
         }
         if (paths == null) {
             node.putNull("watches");

@@ -1,7 +1,7 @@
 package io.matriarch.console.ensemble;
 
+import io.matriarch.admin.session.WordListing;
 import io.matriarch.wire.ZnodePath;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -12,25 +12,15 @@ import java.util.regex.Pattern;
 final class SessionPaths {
     private static final int SEQUENCE_DIGITS = 10;
     private static final Pattern SEQUENTIAL = Pattern.compile("\\d{" + SEQUENCE_DIGITS + "}$");
-    private static final Pattern SESSION = Pattern.compile("0x[0-9a-f]+:?");
 
-    private final Map<String, List<String>> bySession = new HashMap<>();
+    private final Map<Long, List<String>> bySession;
 
     SessionPaths(String response) {
-        String owner = "";
-        for (String line : response.lines().toList()) {
-            if (SESSION.matcher(line).matches()) {
-                owner = line.replace(":", "");
-            } else if (line.startsWith("\t/") && !owner.isEmpty()) {
-                bySession.computeIfAbsent(owner, none -> new ArrayList<>()).add(line.substring(1));
-            } else {
-                owner = "";
-            }
-        }
+        bySession = WordListing.parsePaths(response);
     }
 
-    List<String> of(String session) {
-        return bySession.getOrDefault(session, List.of());
+    List<String> of(long sessionId) {
+        return bySession.getOrDefault(sessionId, List.of());
     }
 
     /** Returns the position of each sequential znode among its siblings, starting at 0. */
