@@ -142,7 +142,10 @@ final class Importer implements LiveTree.Session {
         if (!problems.isEmpty()) {
             throw new SubtreeException(problems.get(0).code(), executor.outcome(), examples(problems, "\n"));
         }
-        return examples(executor.counterProblems(), "\n");
+        return executor.counterProblems().isEmpty()
+                ? ""
+                : examples(executor.counterProblems(), "\n")
+                        + "\nRun the import again as an administrator, or with -S if numbers may repeat.";
     }
 
     private static String examples(List<?> all, String separator) {

@@ -23,7 +23,7 @@ public final class SubtreeImport {
     /**
      * The result of an import.
      *
-     * @param outcome UNKNOWN if a znode could not be read, and PARTLY_DONE if a counter could not be advanced
+     * @param outcome UNKNOWN if a znode could not be read, and PARTLY_DONE if a counter stays behind without the user's consent
      * @param target the path of the imported root
      * @param plan the changes that were made, or that a dry run would make
      * @param remarks lines about the sequence counters that stay behind
@@ -51,13 +51,19 @@ public final class SubtreeImport {
             file.requirePrivacy(live);
             Importer importer = new Importer(client, limit, file, settings.onDifference(), progress, errorText);
             SubtreePlan plan = importer.plan();
-            String skipped = settings.advancesAllCounters() ? "" : limitCounters(plan);
-            String failed = settings.isDryRun() ? "" : apply(importer, plan);
+            String skipped = switch (settings.counters()) {
+                case ALL -> "";
+                case AUTO -> limitCounters(plan);
+                case NONE -> {
+                    plan.counters.clear();
+                    yield "";
+                }
+            };
+            String behind = skipped + (settings.isDryRun() ? "" : apply(importer, plan));
             Outcome outcome = !plan.unreadable.isEmpty()
                     ? Outcome.UNKNOWN
-                    : failed.isEmpty() ? Outcome.DONE : Outcome.PARTLY_DONE;
-            return new Result(
-                    outcome, file.target(), plan, (skipped + failed).lines().toList());
+                    : behind.isEmpty() ? Outcome.DONE : Outcome.PARTLY_DONE;
+            return new Result(outcome, file.target(), plan, behind.lines().toList());
         }
     }
 
@@ -69,7 +75,8 @@ public final class SubtreeImport {
         String remark = "Sequence counters stay behind the imported names, as in "
                 + plan.counters.get(0).path() + ", so a sequential create can"
                 + " collide with one. -s advances them in " + plan.counterSteps()
-                + " steps, each of which adds about 200 bytes to the servers' logs.\n";
+                + " steps, each of which adds about 200 bytes to the servers' logs."
+                + " If the numbers are timestamps or IDs, -S leaves the counters unchanged.\n";
         plan.counters.clear();
         return remark;
     }

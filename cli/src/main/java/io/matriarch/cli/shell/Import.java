@@ -4,6 +4,7 @@ import io.matriarch.admin.report.Outcome;
 import io.matriarch.admin.report.Progress;
 import io.matriarch.admin.znode.ZnodeCommandException;
 import io.matriarch.backup.subtree.InvalidSubtreeException;
+import io.matriarch.backup.subtree.PlanPolicy.Counters;
 import io.matriarch.backup.subtree.SubtreeException;
 import io.matriarch.backup.subtree.SubtreePlan;
 import io.matriarch.backup.transfer.ImportSettings;
@@ -37,6 +38,9 @@ final class Import implements Verb {
     @Option(names = "-s")
     private boolean advancesAllCounters;
 
+    @Option(names = "-S")
+    private boolean advancesNoCounters;
+
     @Option(names = "-a", paramLabel = "ACL")
     private @Nullable String acl;
 
@@ -50,6 +54,8 @@ final class Import implements Verb {
     public void run(Shell shell) throws ShellException, ZnodeCommandException, KeeperException, InterruptedException {
         if (overwrites && keeps) {
             throw ShellException.usage("import: -o (overwrite) and -k (keep) cannot be combined");
+        } else if (advancesAllCounters && advancesNoCounters) {
+            throw ShellException.usage("import: -s (advance all counters) and -S (advance none) cannot be combined");
         } else if (Files.exists(file) && !Files.isRegularFile(file)) {
             throw ShellException.usage(
                     "import: '" + file + "' is not a regular file, and import must read it more than once");
@@ -62,7 +68,7 @@ final class Import implements Verb {
                 target,
                 acl == null ? null : AclText.parse(acl),
                 overwrites ? OnDifference.OVERWRITE : keeps ? OnDifference.KEEP : OnDifference.FAIL,
-                advancesAllCounters,
+                advancesAllCounters ? Counters.ALL : advancesNoCounters ? Counters.NONE : Counters.AUTO,
                 isDryRun);
         Progress progress = shell.screen().progress();
         try {
@@ -124,7 +130,9 @@ final class Import implements Verb {
             throw ShellException.failed(
                     outcome,
                     "COUNTERS",
-                    "The znodes were imported, but some sequence counters could not be advanced. Run the import again as an administrator.");
+                    isDryRun
+                            ? "Some sequence counters would stay behind the imported names."
+                            : "The znodes were imported, but some sequence counters stay behind their names.");
         }
     }
 }

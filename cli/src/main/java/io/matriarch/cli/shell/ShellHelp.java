@@ -45,7 +45,8 @@ final class ShellHelp {
               A restricted ACL gets a temporary entry for your users, or else your IP address, and the
               marker ip:0.0.0.0/32. Both are removed at the end, or by the next import or restore.
               Sequence counters advance past the imported names if that takes at most 10,000 steps.
-              Otherwise the import warns, because the numbers may be timestamps. -s removes that limit.
+              Otherwise the import creates the znodes and exits with 1. -s removes that limit.
+              -S advances no counter. Use it if the numbers are timestamps or IDs.
               Data beyond 8 MB is kept in a private temporary file.
 
               The file has one znode on each line, with parents before their children:

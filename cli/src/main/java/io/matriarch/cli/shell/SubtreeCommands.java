@@ -2,11 +2,11 @@ package io.matriarch.cli.shell;
 
 import io.matriarch.admin.batch.SubtreeDeletion;
 import io.matriarch.admin.batch.SubtreeSizes;
+import io.matriarch.admin.batch.WriteErrors;
 import io.matriarch.admin.report.Outcome;
 import io.matriarch.admin.report.Progress;
 import io.matriarch.admin.znode.ZnodeCommandException;
 import io.matriarch.admin.znode.ZnodeTrees;
-import io.matriarch.backup.subtree.LiveTree;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -38,17 +38,13 @@ final class SubtreeCommands {
             try {
                 atomically = ZnodeTrees.tryDelete(shell.zooKeeper(), path);
             } catch (KeeperException e) {
-                throw ErrorMessages.of(e, path).with(outcomeOf(e, 0));
+                throw ErrorMessages.of(e, path).with(WriteErrors.outcomeOf(e.code()));
             }
             long deleted = atomically.isPresent()
                     ? atomically.getAsInt()
                     : drain(shell.zooKeeper(), shell.screen(), path, batch);
             shell.screen()
                     .printResult("", Map.of("deleted", path, "znodes", deleted, Outcome.FIELD, Outcome.DONE.id()));
-        }
-
-        private static Outcome outcomeOf(KeeperException e, long deleted) {
-            return LiveTree.isLost(e.code()) ? Outcome.UNKNOWN : deleted > 0 ? Outcome.PARTLY_DONE : Outcome.NOT_DONE;
         }
 
         /** Deletes the subtree in several transactions, and returns the number of znodes. */
@@ -69,7 +65,7 @@ final class SubtreeCommands {
                 deletion.run();
                 return deletion.deleted();
             } catch (KeeperException e) {
-                throw ErrorMessages.ofDeletion(e, path, deletion.deleted()).with(outcomeOf(e, deletion.deleted()));
+                throw ErrorMessages.ofDeletion(e, path, deletion.deleted()).with(deletion.outcome());
             } finally {
                 progress.clear();
             }

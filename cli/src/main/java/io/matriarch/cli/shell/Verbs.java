@@ -92,7 +92,7 @@ final class Verbs {
         add("export", "export [-o] PATH FILE", "Save a subtree with its ACLs as JSON; -o overwrite FILE.", Export::new);
         add(
                 "import",
-                "import [-n] [-o|-k] [-s] [-a ACL] FILE [PATH]",
+                "import [-n] [-o|-k] [-s|-S] [-a ACL] FILE [PATH]",
                 "Load an export; -n dry run, -o overwrite or -k keep znodes, -a other ACL.",
                 Import::new);
         add("sync", "sync PATH", "Wait until this server has caught up with the leader.", WriteCommands.Sync::new);

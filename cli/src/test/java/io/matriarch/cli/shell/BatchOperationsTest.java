@@ -2,9 +2,11 @@ package io.matriarch.cli.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.matriarch.admin.batch.BatchClient;
 import io.matriarch.admin.connection.ClientAccess;
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.admin.znode.ReplaceableSession.ConnectOptions;
 import io.matriarch.cli.history.HistoryCommand;
 import io.matriarch.core.request.ZnodeConfig;
@@ -30,6 +32,7 @@ import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ZKClientConfig;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -173,6 +176,29 @@ class BatchOperationsTest {
         })) {
             assertThat(run(proxy.connectString(), "ls -R /grows").lines().filter(line -> line.contains("/grows")))
                     .hasSize(7);
+        }
+    }
+
+    @Test
+    void outcomeOfADeletion_isUnknownOnlyIfTheReplyToAWriteIsLost() throws Exception {
+        createChildren("/outcome", "c", 2);
+        assertThat(outcomeWithoutReplyTo(OpCode.EXISTS)).isEqualTo(Outcome.NOT_DONE);
+        assertThat(outcomeWithoutReplyTo(OpCode.DELETE)).isEqualTo(Outcome.UNKNOWN);
+    }
+
+    private static @Nullable Outcome outcomeWithoutReplyTo(int operation) throws Exception {
+        PrintWriter ignored = new PrintWriter(new StringWriter());
+        Screen screen = new Screen(ignored, ignored, Screen.Style.PLAIN, false);
+        try (ClientProxy proxy = new ClientProxy(keeper.server(1).clientPort())) {
+            ZooKeeper cut = new ZooKeeper(proxy.connectString(), 30_000, event -> {});
+            try {
+                proxy.dropReply(operation);
+                return catchThrowableOfType(
+                                ShellException.class, () -> SubtreeCommands.DeleteAll.drain(cut, screen, "/outcome", 1))
+                        .outcome();
+            } finally {
+                cut.close();
+            }
         }
     }
 

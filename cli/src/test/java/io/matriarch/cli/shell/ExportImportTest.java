@@ -7,6 +7,7 @@ import io.matriarch.admin.connection.BufferLimit;
 import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.admin.report.Progress;
 import io.matriarch.admin.znode.ReplaceableSession.ConnectOptions;
+import io.matriarch.backup.subtree.PlanPolicy.Counters;
 import io.matriarch.backup.subtree.SubtreeException;
 import io.matriarch.backup.transfer.ImportSettings;
 import io.matriarch.backup.transfer.ImportSettings.OnDifference;
@@ -92,6 +93,17 @@ class ExportImportTest {
             text.append(i == 0 ? "\n" : ",\n").append("{\"path\":\"%s\",%s}".formatted(znodes[i], znodes[i + 1]));
         }
         Files.writeString(file, text + "]}");
+    }
+
+    @Test
+    void skippedCounters_areNoSuccessUnlessTheUserChoosesThat() throws Exception {
+        write("/app", OPEN, "/app/item-0000010500", OPEN);
+        assertThat(run(1, "import -n FILE")).contains("would stay behind");
+        assertThat(run(1, "import FILE")).contains("2 created", "-s advances", "-S leaves");
+        run(Shell.USAGE, "import -s -S FILE");
+        assertThat(ok("import -S FILE")).contains("2 unchanged").doesNotContain("behind");
+        assertThat(ok("create -s /app/next-")).contains("next-0000000001");
+        assertThat(ok("import -s FILE", "create -s /app/next-")).contains("next-0000010501");
     }
 
     @Test
@@ -214,7 +226,7 @@ class ExportImportTest {
         ZooKeeper client = new LosingClient(servers, outcome);
         try {
             SubtreeImport.run(
-                    new ImportSettings(file, null, null, OnDifference.FAIL, false, false),
+                    new ImportSettings(file, null, null, OnDifference.FAIL, Counters.AUTO, false),
                     client,
                     new LivePolicy("", null, IsolationPolicy.EMPTY),
                     new BufferLimit(client.getClientConfig(), servers),
