@@ -39,6 +39,11 @@ public final class LogInspection implements LogScan.Visitor {
     private @Nullable Zxid last;
     private long count;
 
+    /** Whether a reported record has a digest. ZooKeeper writes none before 3.6, or with digest.enabled=false. */
+    private boolean hasDigest;
+
+    private boolean isAnyVerified;
+
     /** Receives the contents of each log in order. */
     public interface Output {
         void fileStarted(StoredFile file);
@@ -48,6 +53,9 @@ public final class LogInspection implements LogScan.Visitor {
         void finding(Finding finding);
 
         void fileEnded(Summary summary);
+
+        /** Receives the reason if the records have digests, and none could be verified. */
+        void unverified(Finding reason);
     }
 
     /** The totals of one log. {@code first} and {@code last} are null if it has no records. */
@@ -102,17 +110,22 @@ public final class LogInspection implements LogScan.Visitor {
             StoredFile following = i == logs.size() - 1 ? null : logs.get(i + 1);
             reading.read(log, isAsked, following == null || log.equals(only), following);
             if (only != null && isAsked) {
-                return;
+                break;
             }
         }
         if (logs.isEmpty()) {
             reading.reportNoLogs(directory);
-        } else if (snapshots.isEmpty()) {
-            output.finding(Finding.note(
+        } else if (reading.hasDigest && !reading.isAnyVerified && (only != null || reading.isNeeded())) {
+            output.unverified(Finding.note(
                     dataDir,
-                    "contains no snapshots to replay from, so no digest was verified",
+                    "contains no snapshot from which a replay gives the records' digests, so no digest was verified",
                     configured == null ? "if this is a dataLogDir, specify the server's zoo.cfg instead" : ""));
         }
+    }
+
+    /** Whether a server would replay any record. After a purge, an idle server may have only a log that all its snapshots cover. */
+    private boolean isNeeded() {
+        return replay.snapshotCovering(replay.last().next()) == null;
     }
 
     private static Zxid highWaterIn(FileSystem files, String directory) throws IOException {
@@ -145,7 +158,9 @@ public final class LogInspection implements LogScan.Visitor {
             find(lostRecords(file.path()));
         }
         if (isAsked) {
-            output.fileEnded(new Summary(file, count, first, last, replay.verifiedCount() - verifiedBefore));
+            long verified = replay.verifiedCount() - verifiedBefore;
+            isAnyVerified |= verified > 0;
+            output.fileEnded(new Summary(file, count, first, last, verified));
         }
     }
 
@@ -167,6 +182,7 @@ public final class LogInspection implements LogScan.Visitor {
                     Finding.GET_A_SNAPSHOT));
         }
         if (txn != null && isAsked) {
+            hasDigest |= txn.digest() != null;
             output.transaction(file, txn, offset, sizeBytes);
         }
         replay.take(file, offset, zxid, txn);

@@ -41,6 +41,9 @@ public final class SnapshotInspection {
     private long dataBytes;
     private boolean hasProblem;
 
+    /** Whether the trailer has a digest. ZooKeeper writes none before 3.6, and 0 before its first transaction. */
+    private boolean hasDigest;
+
     /** Receives the contents of each snapshot in order. */
     public interface Output {
         void fileStarted(StoredFile file);
@@ -54,6 +57,9 @@ public final class SnapshotInspection {
         void finding(Finding finding);
 
         void fileEnded(Summary summary);
+
+        /** Receives the reason if a snapshot has a digest, and the logs that could verify it are missing. */
+        void unverified(Finding reason);
     }
 
     /**
@@ -112,20 +118,33 @@ public final class SnapshotInspection {
                 ? logPlace.toString()
                 : configured == null ? directory : configured.dataLogDir().toString();
         List<StoredFile> logs = StoredFile.logsIn(files, logDirectory);
+        String remedy = configured == null ? "if the server has a dataLogDir, specify its zoo.cfg instead" : "";
         if (logs.isEmpty() && only == null) {
             output.finding(Finding.note(
-                    logDirectory,
-                    "contains no transaction logs, so no snapshot is checked against a log",
-                    configured == null ? "if the server has a dataLogDir, specify its zoo.cfg instead" : ""));
+                    logDirectory, "contains no transaction logs, so no snapshot is checked against a log", remedy));
         }
+        boolean isAnyVerified = false;
+        boolean isAnyUnverified = false;
         for (StoredFile snapshot : snapshots) {
-            new SnapshotInspection(files, snapshot, logs, output).read();
+            SnapshotInspection reading = new SnapshotInspection(files, snapshot, logs, output);
+            Verdict verdict = reading.read();
+            isAnyVerified |= verdict != Verdict.NOT_VERIFIED && verdict != Verdict.WRONG;
+            isAnyUnverified |= verdict == Verdict.NOT_VERIFIED && reading.hasDigest;
+        }
+        // A healthy server can have a snapshot that no log continues, if the leader has sent it a later one.
+        if (isAnyUnverified && (logs.isEmpty() || !isAnyVerified)) {
+            output.unverified(Finding.note(
+                    logDirectory,
+                    "contains no transaction log that verifies the digest of " + (only == null ? "each" : "the")
+                            + " snapshot",
+                    remedy));
         }
     }
 
-    private void read() throws IOException {
+    private Verdict read() throws IOException {
         output.fileStarted(file);
         SnapshotScan scan = SnapshotScan.read(files, file, this::take);
+        hasDigest = scan.digestZxid() != null && scan.digest() != 0;
         Digest digest = null;
         if (scan.damage() != null) {
             find(Finding.wrong(file, scan.goodBytes(), file.zxid(), scan.damage(), ANOTHER_BASE));
@@ -137,6 +156,7 @@ public final class SnapshotInspection {
         Zxid end = scan.endOf(file.zxidOrZero());
         boolean isFuzzy = file.zxid() != null && end.isAfter(file.zxidOrZero());
         output.fileEnded(new Summary(file, sessionCount, aclCount, nodeCount, dataBytes, isFuzzy ? end : null, digest));
+        return digest == null ? Verdict.WRONG : digest.verdict();
     }
 
     private void take(SnapshotPiece piece) {

@@ -15,9 +15,11 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         description = {
             "Print and verify Matriarch or Apache ZooKeeper transaction logs.%n",
-            "The command verifies the checksum of each record and checks that no record is missing. It also replays"
-                    + " the log on a snapshot to verify the digest in each record. It changes no files. Exit codes: 0"
-                    + " no problems, 1 problems found, 2 invalid arguments or an unreadable file.%n"
+            "The command verifies the checksum of each record and checks that no record is missing. Where a snapshot"
+                    + " precedes the records, it replays them to verify their digests. It changes no files. Exit codes: 0"
+                    + " no problems, 1 problems found, 2 invalid arguments or an unreadable file. With --summary or"
+                    + " --snapshots, it also exits with 2 if the snapshot that is needed to verify the digests is"
+                    + " missing.%n"
         },
         footerHeading = "%nExamples:%n",
         footer = {
@@ -42,6 +44,11 @@ public final class LogCommand extends PrintCommand {
     @Override
     List<Path> places() {
         return places;
+    }
+
+    @Override
+    boolean namesDigestSource() {
+        return snapshotPlace != null;
     }
 
     @Override

@@ -33,6 +33,11 @@ final class LogPrinter implements LogInspection.Output {
     }
 
     @Override
+    public void unverified(Finding reason) {
+        report.printUnverified(reason);
+    }
+
+    @Override
     public void transaction(StoredFile file, Txn txn, long offset, int sizeBytes) {
         if (!appearance.isSummary() && range.contains(txn.header().zxid())) {
             report.print(line(file, txn, offset, sizeBytes));

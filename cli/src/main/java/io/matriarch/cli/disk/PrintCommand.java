@@ -26,6 +26,9 @@ abstract class PrintCommand implements Callable<Integer> {
     /** Returns the files and directories from the command line. */
     abstract List<Path> places();
 
+    /** Returns whether an option names the other kind of file, which serves only to verify digests. */
+    abstract boolean namesDigestSource();
+
     /** Prints the contents of {@code place} and any problems to {@code report}. */
     abstract void read(Path place, Report report) throws IOException;
 
@@ -39,7 +42,8 @@ abstract class PrintCommand implements Callable<Integer> {
 
     @Override
     public final Integer call() {
-        Report report = new Report(spec.commandLine().getOut(), appearance.isJson());
+        Report report = new Report(
+                spec.commandLine().getOut(), appearance.isJson(), appearance.isSummary() || namesDigestSource());
         for (Path place : places()) {
             if (!Files.exists(place)) {
                 throw new ParameterException(spec.commandLine(), place + " does not exist");

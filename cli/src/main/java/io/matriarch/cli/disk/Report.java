@@ -13,9 +13,12 @@ import java.io.PrintWriter;
 final class Report {
     private final PrintWriter out;
     private final boolean isJson;
+    private final boolean isCheck;
     private Outcome outcome = Outcome.DONE;
 
-    Report(PrintWriter out, boolean isJson) {
+    /** {@code isCheck} tells whether the user has asked for a check, and not only for the contents. */
+    Report(PrintWriter out, boolean isJson, boolean isCheck) {
+        this.isCheck = isCheck;
         this.out = out;
         this.isJson = isJson;
     }
@@ -37,6 +40,11 @@ final class Report {
 
     void print(Finding finding) {
         print(finding, Outcome.of(!finding.isWrong()));
+    }
+
+    /** Prints why digests could not be verified. */
+    void printUnverified(Finding reason) {
+        print(reason, isCheck ? Outcome.UNKNOWN : Outcome.DONE);
     }
 
     /** Prints why {@code file} could not be checked. */

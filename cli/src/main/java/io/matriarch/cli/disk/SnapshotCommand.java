@@ -16,8 +16,9 @@ import picocli.CommandLine.Parameters;
         description = {
             "Print and verify Matriarch or Apache ZooKeeper snapshots.%n",
             "The command reads uncompressed, gzip and snappy files. It verifies the checksums and the tree structure,"
-                    + " and checks the tree against the digests in the transaction log. It changes no files. Exit"
-                    + " codes: 0 no problems, 1 problems found, 2 invalid arguments or an unreadable file.%n"
+                    + " and checks the tree against the digests in the file and in the log, if there are any. It changes no"
+                    + " files. Exit codes: 0 no problems, 1 problems found, 2 invalid arguments or an unreadable file. With"
+                    + " --summary or --logs, it also exits with 2 if the logs that verify the digests are missing.%n"
         },
         footerHeading = "%nExamples:%n",
         footer = {
@@ -42,6 +43,11 @@ public final class SnapshotCommand extends PrintCommand {
     @Override
     List<Path> places() {
         return places;
+    }
+
+    @Override
+    boolean namesDigestSource() {
+        return logPlace != null;
     }
 
     @Override

@@ -33,6 +33,11 @@ final class SnapshotPrinter implements SnapshotInspection.Output {
     }
 
     @Override
+    public void unverified(Finding reason) {
+        report.printUnverified(reason);
+    }
+
+    @Override
     public void session(StoredFile file, long id, int timeoutMillis) {
         print(file, new PrintedLine("session").named("session", Hex.of(id)).named("timeoutMillis", timeoutMillis));
     }

@@ -77,6 +77,32 @@ class SeparateLogDirectoryTest {
     }
 
     @Test
+    void logCheckWithoutSnapshots_isUnknown_butPrintingSucceeds() {
+        for (Path place : List.of(logs, logs.resolve("version-2/log.37"))) {
+            assertThat(run(new LogCommand(), "--summary", place).exit()).isEqualTo(2);
+            assertThat(run(new LogCommand(), "--snapshots", logs, place).exit()).isEqualTo(2);
+            assertThat(run(new LogCommand(), "--summary", "--snapshots", data, place)
+                            .exit())
+                    .isZero();
+            assertThat(run(new LogCommand(), place).exit()).isZero();
+        }
+    }
+
+    @Test
+    void snapshotCheckThatNeedsTheMissingLog_isUnknown_butPrintingSucceeds() throws IOException {
+        // Under an earlier name, the snapshot is fuzzy: its trailer describes a later state.
+        Path fuzzy = Files.move(data.resolve("version-2/snapshot.59"), data.resolve("version-2/snapshot.58"));
+        for (Path place : List.of(data, fuzzy)) {
+            assertThat(run(new SnapshotCommand(), "--summary", place).exit()).isEqualTo(2);
+            assertThat(run(new SnapshotCommand(), "--logs", data, place).exit()).isEqualTo(2);
+            assertThat(run(new SnapshotCommand(), "--summary", "--logs", logs, place)
+                            .exit())
+                    .isZero();
+            assertThat(run(new SnapshotCommand(), place).exit()).isZero();
+        }
+    }
+
+    @Test
     void missingDirectories_areUsageErrors() throws IOException {
         Path missing = root.resolve("missing");
         assertThat(run(new LogCommand(), "--snapshots", missing, logs).exit()).isEqualTo(2);
@@ -99,6 +125,16 @@ class SeparateLogDirectoryTest {
         Outcome outcome = run(new LogCommand(), "--summary", zooCfg);
         assertThat(outcome.exit()).as(outcome.toString()).isZero();
         assertThat(outcome.out()).singleElement().asString().startsWith("note:");
+    }
+
+    @Test
+    void idleServerWhoseSnapshotCoversItsOnlyLog_passesTheLogCheck() throws IOException {
+        Path idle = Files.createDirectories(root.resolve("idle/version-2"));
+        Files.copy(logs.resolve("version-2/log.1"), idle.resolve("log.1"));
+        Files.copy(data.resolve("version-2/snapshot.35"), idle.resolve("snapshot.35"));
+        assertThat(run(new LogCommand(), "--summary", idle).exit()).isZero();
+        assertThat(run(new LogCommand(), "--summary", idle.resolve("log.1")).exit())
+                .isEqualTo(2);
     }
 
     @Test
