@@ -1,5 +1,6 @@
 package io.matriarch.backup.recover;
 
+import io.matriarch.admin.report.Outcome;
 import io.matriarch.backup.archive.Archive;
 import io.matriarch.backup.archive.FreshEpoch;
 import io.matriarch.backup.archive.RestorableRange;
@@ -44,14 +45,15 @@ public final class QuorumRecovery {
     /**
      * Compares the survivors, and recovers the server if the settings confirm it. An interrupted run can be repeated.
      *
+     * @return PARTLY_DONE if the database is recovered, and zoo.cfg still lists the former members
      * @throws RefusedException if the recovery is unsafe or impossible; nothing was changed
      * @throws StorageException if the disk fails; the recovery is incomplete, and no data was lost
      */
-    public void run() throws RefusedException, InterruptedException {
+    public Outcome run() throws RefusedException, InterruptedException {
         DirectoryLocks locks = server.lock(!settings.isConfirmed());
         try {
             Membership membership = server.readMembership();
-            compareAndRecover(
+            return compareAndRecover(
                     membership,
                     new RunningSurvivors(settings.config(), membership.lastSeen(), settings.network())
                             .find(settings.running()));
@@ -62,7 +64,7 @@ public final class QuorumRecovery {
         }
     }
 
-    private void compareAndRecover(Membership membership, List<Survivor> running)
+    private Outcome compareAndRecover(Membership membership, List<Survivor> running)
             throws RefusedException, InterruptedException {
         long examinedNanos = System.nanoTime();
         RecoveryText text = new RecoveryText(output);
@@ -72,7 +74,7 @@ public final class QuorumRecovery {
         if (isComplete(history)) {
             output.line("Server " + own.sid() + " is already recovered, in epoch " + history.currentEpoch() + ".");
             new NextSteps(output, server, settings).print(true);
-            return;
+            return Outcome.DONE;
         }
         List<Survivor> survivors = new ArrayList<>(running);
         settings.stored().forEach(location -> survivors.add(stored.other(location)));
@@ -102,10 +104,10 @@ public final class QuorumRecovery {
             FreshEpoch.reserve();
             output.enter(
                     "The recovery is incomplete, and no data was lost. Run the command again before you start the server.");
-            recover(epoch);
-        } else {
-            text.plan(server, epoch, waitMillis);
+            return recover(epoch);
         }
+        text.plan(server, epoch, waitMillis);
+        return Outcome.DONE;
     }
 
     /** The owner of a lease may be known only to the lost servers, and no survivor's data shows when they stopped. */
@@ -174,13 +176,15 @@ public final class QuorumRecovery {
                 && history.last().equals(Zxid.ofRestored(epoch));
     }
 
-    private void recover(long epoch) {
+    private Outcome recover(long epoch) {
         String copy = server.recoverDatabase(epoch);
         output.paragraph("Recovered the database of server " + server.config().self() + " in epoch " + epoch + ". "
                 + (copy == null
                         ? "An earlier run saved the old history in version-2/former.N."
                         : "The old history is saved in " + copy + "."));
-        new NextSteps(output, server, settings).print(rewriteConfig());
+        boolean isOnlyMember = rewriteConfig();
+        new NextSteps(output, server, settings).print(isOnlyMember);
+        return Outcome.DONE.andChange(Outcome.of(isOnlyMember));
     }
 
     private boolean rewriteConfig() {

@@ -37,7 +37,8 @@ import picocli.CommandLine.Spec;
                     + " says what may be lost. With --yes it waits for old leases to run out, keeps a copy,"
                     + " expires all sessions, raises the epoch, makes this server the"
                     + " only member, and prints the steps back to three servers. An interrupted run can be repeated. Exit codes: 0 on"
-                    + " success, 1 if it refused or failed, 2 for invalid arguments or configuration.%n"
+                    + " success, 1 if it refused, failed or could not change zoo.cfg, 2 for invalid arguments or"
+                    + " configuration.%n"
         },
         footerHeading = "%nExamples:%n",
         footer = {
@@ -48,7 +49,8 @@ import picocli.CommandLine.Spec;
             "%nrecover makes the survivor the only member. It removes groups, weights, observers and"
                     + " oraclePath, and adds standaloneEnabled=false. It keeps the old files as zoo.cfg.former and"
                     + " version-2/former.N. If zoo.cfg is generated, change its source too. Writes that the survivor"
-                    + " logged but never confirmed take effect."
+                    + " logged but never confirmed take effect. To keep the members, as on Kubernetes, run it on a copy of"
+                    + " zoo.cfg, and then copy the recovered version-2 to the other servers."
         })
 public final class RecoverCommand implements Callable<Integer> {
 
@@ -120,12 +122,17 @@ public final class RecoverCommand implements Callable<Integer> {
                 isConfirmed);
         PrintWriter err = spec.commandLine().getErr();
         try (InterruptNotice notice = new InterruptNotice("matriarch recover", err)) {
-            new QuorumRecovery(
+            Outcome outcome = new QuorumRecovery(
                             settings,
                             new RealFileSystem(),
                             new RecoveryPrinter(spec.commandLine().getOut(), err, notice))
                     .run();
-            return Outcome.DONE.exitCode();
+            return outcome == Outcome.DONE
+                    ? outcome.exitCode()
+                    : fail(
+                            outcome,
+                            "partly done: the database is recovered, but the server cannot serve alone, because "
+                                    + zooCfg + " is unchanged. Follow the steps above.");
         } catch (RefusedException e) {
             return fail(Outcome.NOT_DONE, e.getMessage() + "\nNothing was changed.");
         } catch (StorageException e) {

@@ -310,11 +310,15 @@ class RecoverCommandTest {
             Files.createDirectories(Path.of(site.zooCfg(1) + ".tmp"));
             String before = Files.readString(site.zooCfg(1));
             for (int i = 0; i < 4; i++) {
-                assertThat(assertSucceeds(site.recover(1, "--yes", "--no-wait", "--above", "0x7a12000000001"))
-                                .text())
-                        .contains(
-                                "still lists the former members", "standaloneEnabled=false", "keep zoo.cfg unchanged");
+                Run run = site.recover(1, "--yes", "--no-wait", "--above", "0x7a12000000001");
+                assertThat(run.text())
+                        .contains("still lists the former members", "standaloneEnabled=false")
+                        .contains("keep zoo.cfg unchanged", "partly done");
+                assertThat(run.exit()).isEqualTo(1);
             }
+            // The runbook for Kubernetes does this.
+            Path scratch = Files.copy(site.zooCfg(1), directory.resolve("copy.cfg"));
+            assertSucceeds(Site.run(new RecoverCommand(), scratch, "--yes", "--no-wait"));
             assertThat(site.zooCfg(1)).hasContent(before);
             assertThat(site.logDir(1).resolve("version-2/former.1")).isDirectoryContaining("glob:**/log.*00000001");
 
