@@ -250,6 +250,16 @@ class AdminAccessTest {
         assertThat(restore(empty, STRANGER)).isEqualTo(200);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void onlyTheSuperUserReadsPastStates(boolean isEnforced) throws Exception {
+        start("admin.enforceClientAccess=" + isEnforced);
+        assertThat(status("snapshot", STRANGER)).isEqualTo(200);
+        assertThat(status("history_files", STRANGER)).isEqualTo(403);
+        assertThat(status("history_files?name=log.1", STRANGER)).isEqualTo(403);
+        assertThat(status("history_files", SUPER)).isEqualTo(200);
+    }
+
     @Test
     void aclsThatTheClientPortSkipsRestrictNothing() throws Exception {
         start("skipACL=yes");

@@ -203,10 +203,15 @@ final class AdminCaller {
 
     /** Whether the ACLs of znodes do not limit what the caller may see or replace. */
     boolean bypassesAcls() {
-        if (isIsolated()) {
-            return role().mayAdminister();
-        }
-        return !config.admin().enforcesClientAccess() || AccessControl.isAdministrator(IsolationPolicy.OFF, identities);
+        return !isEnforced(config) || mayReadPastStates();
+    }
+
+    /**
+     * Whether the caller may read deleted znodes and former data, for which no present ACL can speak. ZooKeeper serves them to nobody, so
+     * {@code admin.enforceClientAccess=false} does not either.
+     */
+    boolean mayReadPastStates() {
+        return isIsolated() ? role().mayAdminister() : AccessControl.isAdministrator(IsolationPolicy.OFF, identities);
     }
 
     /** Whether the caller is exempt, or could send the four-letter word to a client port. Such words need no authentication. */

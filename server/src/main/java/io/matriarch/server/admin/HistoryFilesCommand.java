@@ -33,14 +33,6 @@ final class HistoryFilesCommand {
 
     private HistoryFilesCommand() {}
 
-    /** The files hold deleted znodes and former ACLs, so no present ACL can admit a caller. */
-    private static @Nullable String whyNot(AdminCaller caller) {
-        if (caller.isIsolated()) {
-            return caller.whyNotAdminister();
-        }
-        return caller.bypassesAcls() ? null : "only the super user may read past states";
-    }
-
     static CompletableFuture<HttpAnswer> answer(HttpRequest request, AskedServer server) {
         return Command.ask(server, now -> Optional.ofNullable(refusal(request, now)))
                 .thenApplyAsync(
@@ -53,12 +45,14 @@ final class HistoryFilesCommand {
 
     private static @Nullable HttpAnswer refusal(HttpRequest request, AskedServer.Now now) {
         AdminCaller caller = AdminCaller.at(now.config(), now, request);
-        HttpAnswer denial = DatabaseCommands.refusal(NAME, request, caller, now, tree -> {
-            String reason = whyNot(caller);
-            return reason == null ? caller.whyNotTransfer(tree) : reason;
-        });
+        HttpAnswer denial = DatabaseCommands.refusal(NAME, request, caller, now, tree -> null);
         if (denial != null) {
             return denial;
+        } else if (!caller.mayReadPastStates()) {
+            return DatabaseCommands.error(
+                    403,
+                    NAME,
+                    "Not authorized: only the super user (DigestAuthenticationProvider.superDigest) may read past states");
         } else if (!request.method().equals("GET")) {
             return DatabaseCommands.error(405, NAME, "this command requires the method GET");
         }
