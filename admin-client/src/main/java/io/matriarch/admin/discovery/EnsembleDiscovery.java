@@ -211,7 +211,7 @@ public final class EnsembleDiscovery {
                                 && (server.sid() == null || Objects.equals(server.sid(), other.sid()))));
     }
 
-    /** Keeps one report of each standalone server, and drops the silent addresses of its name. */
+    /** Keeps one report of each standalone server, and drops the addresses of its name that are down. */
     private void removeStandaloneAliases(List<ServerReport> servers) {
         for (int i = 0; i < servers.size(); i++) {
             ServerReport server = servers.get(i);
@@ -222,8 +222,9 @@ public final class EnsembleDiscovery {
         }
         List<ServerReport> standalone =
                 servers.stream().filter(ServerReport::isStandalone).toList();
-        servers.removeIf(
-                other -> other.failure() != null && standalone.stream().anyMatch(server -> sharesName(server, other)));
+        servers.removeIf(other -> other.failure() != null
+                && !other.isUnreadable()
+                && standalone.stream().anyMatch(server -> sharesName(server, other)));
     }
 
     private boolean isOneServer(Address one, Address other) {
@@ -367,7 +368,10 @@ public final class EnsembleDiscovery {
             long sid = Objects.requireNonNull(missing.get(server.address()));
             return server.failure() != null || isMember(server, sid, members, assumed.contains(server.address()))
                     ? server
-                    : ServerReport.unreachable(server.address(), sid, "another server responds at " + server.address());
+                    : ServerReport.unreachable(
+                            server.address(),
+                            sid,
+                            QueryFailure.unreadable("another server responds at " + server.address()));
         });
         // A serving ensemble has a second running member. If none responds, the assumed port is wrong.
         long responding = countResponding(servers) + countResponding(found);
@@ -381,8 +385,9 @@ public final class EnsembleDiscovery {
             } else if (isPortDoubtful) {
                 disproved.add(server.address());
             } else if (!mayBeDuplicate) {
+                // Even a refused connection proves nothing about a server that may use another port.
                 String failure = server.failure() + " (assuming the client address " + server.address() + ")";
-                others.add(ServerReport.unreachable(server.address(), server.sid(), failure));
+                others.add(ServerReport.unreachable(server.address(), server.sid(), QueryFailure.unreadable(failure)));
             }
         }
         return others;

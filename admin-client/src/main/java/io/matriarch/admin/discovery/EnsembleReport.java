@@ -9,6 +9,7 @@ import io.matriarch.wire.election.PeerState;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -107,29 +108,31 @@ public record EnsembleReport(
                         + " were not queried");
     }
 
-    /**
-     * Returns whether {@code these} could form a quorum with the servers that were not queried. If so, the report may be incomplete.
-     *
-     * @param isDown whether to also count the servers that were queried but did not respond
-     */
-    public boolean couldBeQuorum(List<ServerReport> these, boolean isDown) {
+    /** Returns whether the servers that have not responded could be a quorum by themselves. */
+    public boolean couldSilentServersBeQuorum() {
+        return couldBeQuorum(server -> server.failure() != null);
+    }
+
+    /** Returns whether {@code these} could form a quorum with the servers that were not read, other than {@code absent}. */
+    public boolean couldBeQuorumWithout(ServerReport absent, List<ServerReport> these) {
+        return couldBeQuorum(server -> these.contains(server) || (server.isUnreadable() && !server.equals(absent)));
+    }
+
+    /** Returns whether the servers that {@code counts} could form a quorum with the members that were not queried. */
+    public boolean couldBeQuorum(Predicate<ServerReport> counts) {
         Configuration members = configuration;
         if (members == null) {
             // Only the listed servers are known. A single listed server cannot be the whole ensemble.
-            long silent =
-                    servers.stream().filter(server -> server.failure() != null).count();
-            return servers.size() == 1 || (isDown && these.size() + silent > voterCount() / 2);
+            return servers.size() == 1 || servers.stream().filter(counts).count() > voterCount() / 2;
         }
         List<Long> unasked = unasked();
         boolean hasUnnamedSilent =
-                servers.stream().anyMatch(server -> server.sid() == null && server.failure() != null);
+                servers.stream().filter(counts).anyMatch(server -> server.sid() == null && server.failure() != null);
         QuorumVerifier verifier =
                 io.matriarch.core.quorum.Membership.of(new ServerId(0), members).ofCommitted();
         return verifier.isQuorum(sid -> {
             ServerReport server = server(sid.value());
-            return server == null
-                    ? unasked.contains(sid.value()) || (isDown && hasUnnamedSilent)
-                    : these.contains(server) || (isDown && server.failure() != null);
+            return server == null ? unasked.contains(sid.value()) || hasUnnamedSilent : counts.test(server);
         });
     }
 

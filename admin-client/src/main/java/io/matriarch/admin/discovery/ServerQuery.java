@@ -63,7 +63,7 @@ final class ServerQuery {
             ServerReport report = queryPeer(address, details);
             return report != null ? report : querySrvr(address, sid, details);
         } catch (IOException e) {
-            return ServerReport.unreachable(address, sid, String.valueOf(e.getMessage()));
+            return ServerReport.unreachable(address, sid, QueryFailure.of(e));
         }
     }
 

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param address the client address that was queried
  * @param sid the server id, or null if it is unknown (ZooKeeper does not report it by default)
- * @param failure the reason why the query failed, or null
+ * @param queryFailure why the query failed, or null
  * @param version the version string as in {@code srvr}, or "" if the query failed
  * @param role the role, or null if the query failed or the server is standalone
  * @param isServing whether the server is serving clients
@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 public record ServerReport(
         Address address,
         @Nullable Long sid,
-        @Nullable String failure,
+        @Nullable QueryFailure queryFailure,
         String version,
         @Nullable PeerState role,
         boolean isServing,
@@ -70,11 +70,11 @@ public record ServerReport(
     /** Whether a server has {@code matriarch.isolation}, and the fingerprints of its session secrets. The first secret issues passwords. */
     public record Protection(boolean isolates, List<String> secrets) {}
 
-    /** Creates a report without warnings. */
+    /** Creates a report without warnings. A {@code refusal} is the reason why the server is known to be down. */
     public ServerReport(
             Address address,
             @Nullable Long sid,
-            @Nullable String failure,
+            @Nullable String refusal,
             String version,
             @Nullable PeerState role,
             boolean isServing,
@@ -88,7 +88,7 @@ public record ServerReport(
         this(
                 address,
                 sid,
-                failure,
+                refusal == null ? null : new QueryFailure(QueryFailure.Kind.DOWN, refusal),
                 version,
                 role,
                 isServing,
@@ -109,8 +109,39 @@ public record ServerReport(
                 OwnView.UNKNOWN);
     }
 
-    static ServerReport unreachable(Address address, @Nullable Long sid, String failure) {
-        return new ServerReport(address, sid, failure, "", null, false, -1, Zxid.NONE, 0, null, null, 0, 0);
+    static ServerReport unreachable(Address address, @Nullable Long sid, QueryFailure failure) {
+        return new ServerReport(
+                address,
+                sid,
+                failure,
+                "",
+                null,
+                false,
+                -1,
+                Zxid.NONE,
+                0,
+                null,
+                null,
+                0,
+                0,
+                List.of(),
+                null,
+                null,
+                List.of(),
+                List.of(),
+                List.of(),
+                null,
+                OwnView.UNKNOWN);
+    }
+
+    /** Returns the reason why the query failed, or null. */
+    public @Nullable String failure() {
+        return queryFailure == null ? null : queryFailure.reason();
+    }
+
+    /** Returns whether the query failed although the server may be serving. No verdict may count it as either present or absent. */
+    public boolean isUnreadable() {
+        return queryFailure != null && queryFailure.kind() == QueryFailure.Kind.UNREADABLE;
     }
 
     ServerReport withSid(long known) {
@@ -130,7 +161,7 @@ public record ServerReport(
         return new ServerReport(
                 at,
                 known,
-                failure,
+                queryFailure,
                 version,
                 role,
                 isServing,
@@ -166,8 +197,8 @@ public record ServerReport(
     boolean isSameServer(ServerReport other) {
         PeerAnswer own = standing;
         PeerAnswer theirs = other.standing;
-        return failure == null
-                && other.failure == null
+        return queryFailure == null
+                && other.queryFailure == null
                 && !isStandalone()
                 && !other.isStandalone()
                 && sid != null
@@ -182,7 +213,7 @@ public record ServerReport(
 
     /** Returns whether the server runs standalone. */
     public boolean isStandalone() {
-        return role == null && failure == null;
+        return role == null && queryFailure == null;
     }
 
     /** Returns whether the server is serving as a follower or observer. */

@@ -57,7 +57,7 @@ public record SafeToStop(Outcome outcome, String reason) {
             return new SafeToStop(
                     Outcome.UNKNOWN, "the weight of a server that does not report its id is unknown: use --config");
         } else if (!ensemble.isQuorum(left)) {
-            boolean isUnknown = ensemble.unqueriedCount() > 0 && ensemble.couldBeQuorum(left, false);
+            boolean isUnknown = ensemble.couldBeQuorumWithout(server, left);
             return new SafeToStop(
                     isUnknown ? Outcome.UNKNOWN : Outcome.NOT_DONE,
                     "without " + server.name() + ", " + left.size() + " of " + ensemble.voterCount()
@@ -73,9 +73,11 @@ public record SafeToStop(Outcome outcome, String reason) {
         ServerReport leader = ensemble.leader();
         if (separate != null) {
             return separate;
+        } else if (ensemble.isLedByAnother()) {
+            return "the leader was not reached, so the lag of the other servers is unknown";
         } else if (leader == null) {
-            return ensemble.isLedByAnother()
-                    ? "the leader was not reached, so the lag of the other servers is unknown"
+            return ensemble.couldBeQuorum(ServerReport::isUnreadable)
+                    ? "no responding server has a leader, but the other servers may have one"
                     : null;
         }
         // Only peer reports the current epoch. The zxid in srvr can be from an earlier one.
@@ -92,16 +94,15 @@ public record SafeToStop(Outcome outcome, String reason) {
             EnsembleReport ensemble, ServerReport server, ServerReport leader, List<ServerReport> left) {
         List<ServerReport> close =
                 left.stream().filter(one -> lag(leader, one) <= MAX_LAG).toList();
-        if (!ensemble.isQuorum(close)) {
-            return new SafeToStop(
-                    Outcome.NOT_DONE,
-                    "too many other voters lag behind the leader by more than " + MAX_LAG + " transactions");
-        }
-        if (!ensemble.isQuorum(close.stream()
+        List<ServerReport> current = close.stream()
                 .filter(one -> one.sid() == null || !leader.lagging().contains(one.sid()))
-                .toList())) {
-            return new SafeToStop(
-                    Outcome.NOT_DONE, "too many other voters lag behind the leader by more than half a tick");
+                .toList();
+        if (!ensemble.isQuorum(current)) {
+            String lag = "too many other voters lag behind the leader by more than "
+                    + (ensemble.isQuorum(close) ? "half a tick" : MAX_LAG + " transactions");
+            return ensemble.couldBeQuorumWithout(server, current)
+                    ? new SafeToStop(Outcome.UNKNOWN, lag + " or were not read: " + missing(ensemble, server, left))
+                    : new SafeToStop(Outcome.NOT_DONE, lag);
         }
         if (server.failure() != null) {
             return new SafeToStop(
@@ -119,7 +120,7 @@ public record SafeToStop(Outcome outcome, String reason) {
     private static String missing(EnsembleReport ensemble, ServerReport server, List<ServerReport> left) {
         List<String> absent = new ArrayList<>(ensemble.servers().stream()
                 .filter(one -> !one.equals(server) && ensemble.isVoter(one) && !one.isServing())
-                .map(one -> one.name() + (one.failure() == null ? " is " + activityOf(one) : " does not respond"))
+                .map(one -> one.name() + " " + stateOf(one))
                 .toList());
         ensemble.servers().stream()
                 .filter(one -> !one.equals(server) && ensemble.isVoter(one) && !left.contains(one))
@@ -130,12 +131,14 @@ public record SafeToStop(Outcome outcome, String reason) {
         return absent.isEmpty() ? "the ensemble has too few voters" : String.join(", ", absent);
     }
 
-    private static String activityOf(ServerReport server) {
-        if (server.warnings().contains(OverloadCount.TOO_SMALL)) {
-            return "too small for the tree";
+    private static String stateOf(ServerReport server) {
+        if (server.failure() != null) {
+            return server.isUnreadable() ? "could not be read (" + server.failure() + ")" : "does not respond";
+        } else if (server.warnings().contains(OverloadCount.TOO_SMALL)) {
+            return "is too small for the tree";
         }
         boolean isJoining = server.role() == PeerState.FOLLOWING || server.role() == PeerState.LEADING;
-        return isJoining ? "synchronizing" : "looking for a leader";
+        return isJoining ? "is synchronizing" : "is looking for a leader";
     }
 
     /**

@@ -33,6 +33,9 @@ public final class EnsembleWarnings {
     private final @Nullable FailoverForecast forecast;
     private final Set<String> found = new LinkedHashSet<>();
 
+    /** The warnings in {@link #found} that show no fault, but only that a server was not read. */
+    private final Set<String> doubts = new LinkedHashSet<>();
+
     private EnsembleWarnings(EnsembleReport ensemble, @Nullable FailoverForecast forecast) {
         this.ensemble = ensemble;
         this.forecast = forecast;
@@ -40,6 +43,10 @@ public final class EnsembleWarnings {
 
     /** Returns all warnings, the most severe first. */
     public static List<String> of(EnsembleReport ensemble, @Nullable FailoverForecast forecast) {
+        return List.copyOf(check(ensemble, forecast).found);
+    }
+
+    private static EnsembleWarnings check(EnsembleReport ensemble, @Nullable FailoverForecast forecast) {
         EnsembleWarnings concerns = new EnsembleWarnings(ensemble, forecast);
         String separate = ensemble.whyNotOneEnsemble();
         if (separate != null) {
@@ -58,17 +65,24 @@ public final class EnsembleWarnings {
         concerns.clocks();
         concerns.versions();
         concerns.found.addAll(new KeeperSummary(ensemble).warnings());
-        return List.copyOf(concerns.found);
+        return concerns;
     }
 
-    /** Returns the outcome of the health check that has found {@code warnings}. */
-    public static Outcome outcome(EnsembleReport ensemble, List<String> warnings) {
+    /** Returns the outcome of the health check. A forecast cannot change it, because its warning only follows from another one. */
+    public static Outcome outcome(EnsembleReport ensemble) {
+        EnsembleWarnings concerns = check(ensemble, null);
         if (ensemble.isUnreachable()) {
             return Outcome.UNKNOWN;
-        } else if (!warnings.isEmpty()) {
+        } else if (!concerns.doubts.containsAll(concerns.found)) {
             return Outcome.NOT_DONE;
         }
-        return ensemble.configuration() == null && !ensemble.isStandalone() ? Outcome.UNKNOWN : Outcome.DONE;
+        boolean hasMembers = ensemble.configuration() != null || ensemble.isStandalone();
+        return hasMembers && concerns.doubts.isEmpty() ? Outcome.DONE : Outcome.UNKNOWN;
+    }
+
+    private void doubt(String warning) {
+        found.add(warning);
+        doubts.add(warning);
     }
 
     /** Returns each advisory once, with the servers that report it. */
@@ -114,23 +128,24 @@ public final class EnsembleWarnings {
         }
     }
 
-    /** A complete ensemble of one or two needs its leader by design, and a voter that was not queried may be serving. */
+    /** A complete ensemble of one or two needs its leader by design, and a voter that was not read may be serving. */
     private boolean isVoterMissing() {
         return ensemble.servers().stream()
-                .anyMatch(server ->
-                        ensemble.isVoter(server) && !ensemble.servingVoters().contains(server));
+                .anyMatch(server -> ensemble.isVoter(server)
+                        && !server.isUnreadable()
+                        && !ensemble.servingVoters().contains(server));
     }
 
     private void withoutLeader() {
         if (ensemble.isLedByAnother()) {
             boolean isKnown = ensemble.followerReportingLeader() != null;
             if (!isKnown && ensemble.unasked().isEmpty() && ensemble.lacksAddresses()) {
-                found.add("the leader was not reached: list all servers with --servers, or use --config");
+                doubt("the leader was not reached: list all servers with --servers, or use --config");
             }
-        } else if (ensemble.couldBeQuorum(List.of(), true) && !ensemble.lacksAddresses()) {
+        } else if (ensemble.couldSilentServersBeQuorum() && !ensemble.lacksAddresses()) {
             found.add("no responding server has a leader, and too few servers respond to elect one: start the others,"
                     + " or check the network");
-        } else if (ensemble.couldBeQuorum(List.of(), true)) {
+        } else if (ensemble.couldSilentServersBeQuorum()) {
             found.add("no responding server has a leader, but the other servers may have one: list all servers with"
                     + " --servers, or"
                     + " use --config");
@@ -156,6 +171,8 @@ public final class EnsembleWarnings {
                         + (server.failure() == null
                                 ? adviceForNonMember(server)
                                 : " and did not respond: remove it from the list of servers"));
+            } else if (server.isUnreadable()) {
+                doubt(server.name() + " did not respond: " + server.failure());
             } else if (server.failure() != null) {
                 found.add(server.name() + " did not respond: " + server.failure());
             } else if (server.isStandalone() && !ensemble.isStandalone()) {
@@ -169,7 +186,7 @@ public final class EnsembleWarnings {
         }
         boolean isOne = ensemble.unqueriedCount() == ensemble.unasked().size();
         for (String unasked : ensemble.describeUnqueried()) {
-            found.add(unasked + ": add " + (isOne ? "its client address" : "their client addresses")
+            doubt(unasked + ": add " + (isOne ? "its client address" : "their client addresses")
                     + " to --servers, or use --config");
         }
     }

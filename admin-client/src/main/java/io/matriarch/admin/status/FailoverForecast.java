@@ -34,13 +34,13 @@ public record FailoverForecast(
                     server -> server.standing() == null || server.standing().stands())
             .thenComparing(ServerReport.BY_VOTE);
 
-    /** Like {@link #of(EnsembleReport, ServerReport, Collection)}, but returns null if too few servers were queried. */
+    /** Like {@link #of(EnsembleReport, ServerReport, Collection)}, but returns null if too few servers were read. */
     static @Nullable FailoverForecast ifKnown(EnsembleReport ensemble, Collection<String> journals) {
         return ensemble.leader() == null ? null : afterPast(ensemble, PastElections.tookMicros(journals));
     }
 
     /**
-     * Returns the forecast, or null if too few servers were queried.
+     * Returns the forecast, or null if too few servers were read.
      *
      * @param took the durations of past elections in microseconds, oldest first
      */
@@ -50,7 +50,7 @@ public record FailoverForecast(
             return null;
         }
         List<ServerReport> left = ensemble.servingVotersWithout(leader);
-        boolean isKnown = ensemble.isQuorum(left) || !ensemble.couldBeQuorum(left, false);
+        boolean isKnown = ensemble.isQuorum(left) || !ensemble.couldBeQuorumWithout(leader, left);
         return isKnown ? judge(ensemble, leader, took) : null;
     }
 

@@ -39,7 +39,7 @@ public final class Headline {
         } else if (ensemble.isLedByAnother()) {
             return "the leader was not reached";
         }
-        return ensemble.couldBeQuorum(List.of(), true) ? "no responding server has a leader" : "no leader";
+        return ensemble.couldSilentServersBeQuorum() ? "no responding server has a leader" : "no leader";
     }
 
     private static String service(EnsembleReport ensemble) {

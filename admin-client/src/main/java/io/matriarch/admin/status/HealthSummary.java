@@ -106,7 +106,7 @@ record HealthSummary(String say, String means, @Nullable String level) {
         String means = capital(number(there)) + " of " + number(tolerance.voters()) + " voters "
                 + (there == 1 ? "is" : "are") + " reachable, and " + number(tolerance.needed())
                 + (tolerance.needed() == 1 ? " is" : " are") + " needed.";
-        return ensemble.couldBeQuorum(List.of(), true) && there < tolerance.needed()
+        return ensemble.couldSilentServersBeQuorum() && there < tolerance.needed()
                 ? new HealthSummary("No responding server has a leader.", means, "bad")
                 : new HealthSummary("No leader: writes are not possible.", means, "bad");
     }

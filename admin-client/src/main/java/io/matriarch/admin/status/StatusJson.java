@@ -38,7 +38,7 @@ public final class StatusJson {
 
     public String of(EnsembleReport ensemble, @Nullable FailoverForecast forecast, List<String> concerns) {
         return Json.MAPPER.writeValueAsString(node(ensemble, forecast, concerns)
-                .put(Outcome.FIELD, EnsembleWarnings.outcome(ensemble, concerns).id()));
+                .put(Outcome.FIELD, EnsembleWarnings.outcome(ensemble).id()));
     }
 
     ObjectNode node(EnsembleReport ensemble, @Nullable FailoverForecast forecast, List<String> concerns) {

@@ -7,6 +7,8 @@ import io.matriarch.server.metrics.OverloadCount;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.PeerState;
+import java.net.ConnectException;
+import java.net.SocketTimeoutException;
 import java.util.List;
 
 /** Server reports for tests. */
@@ -42,7 +44,12 @@ public final class Reports {
     }
 
     public static ServerReport down(long sid) {
-        return ServerReport.unreachable(address(sid), sid, "Connection refused");
+        return ServerReport.unreachable(address(sid), sid, QueryFailure.of(new ConnectException("Connection refused")));
+    }
+
+    public static ServerReport unreadable(long sid) {
+        return ServerReport.unreachable(
+                address(sid), sid, QueryFailure.of(new SocketTimeoutException("Read timed out")));
     }
 
     /** In epoch 5, with a disk that takes a millisecond. */

@@ -55,8 +55,7 @@ class DifferingViewsTest {
                 .singleElement()
                 .asString()
                 .contains("zk1:2181", "different ensembles");
-        assertThat(EnsembleWarnings.outcome(report, EnsembleWarnings.of(report, null)))
-                .isEqualTo(Outcome.NOT_DONE);
+        assertThat(EnsembleWarnings.outcome(report)).isEqualTo(Outcome.NOT_DONE);
     }
 
     @Test
@@ -90,8 +89,7 @@ class DifferingViewsTest {
 
         assertThat(stop(report, 1).outcome()).isEqualTo(Outcome.UNKNOWN);
         assertThat(RestartPlan.obstacles(report)).containsExactly(SafeToStop.UNKNOWN_MEMBERS);
-        assertThat(EnsembleWarnings.outcome(report, EnsembleWarnings.of(report, null)))
-                .isEqualTo(Outcome.UNKNOWN);
+        assertThat(EnsembleWarnings.outcome(report)).isEqualTo(Outcome.UNKNOWN);
     }
 
     private static SafeToStop stop(EnsembleReport report, long sid) {

@@ -28,8 +28,9 @@ import picocli.CommandLine.Spec;
             "Matriarch servers report everything through the four-letter word 'peer'. ZooKeeper servers are queried"
                     + " with srvr. They report their fsync latency and id only if 4lw.commands.whitelist includes"
                     + " mntr and conf.%n",
-            "Exit code: 0 if healthy, 1 if there is a warning, 2 if no server responded or the membership is"
-                    + " unknown."
+            "Exit code: 0 if healthy, 1 if a fault was found, 2 if no server responded, or if no fault was found but"
+                    + " a member or the membership could not be read. A member that refuses the connection is down,"
+                    + " which is a fault."
         },
         optionListHeading = "%nOptions:%n",
         footerHeading = "%nExamples:%n",
@@ -70,7 +71,7 @@ public final class StatusCommand implements Callable<Integer> {
                 .map(whom.suggestions()::complete)
                 .toList();
         print(out, ensemble, forecast, concerns);
-        return EnsembleWarnings.outcome(ensemble, concerns).exitCode();
+        return EnsembleWarnings.outcome(ensemble).exitCode();
     }
 
     private void print(

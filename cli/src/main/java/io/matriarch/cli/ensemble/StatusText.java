@@ -76,7 +76,7 @@ final class StatusText {
         if (!concerns.isEmpty()) {
             out.println();
             concerns.forEach(concern -> printWrapped("WARNING: ", concern));
-        } else if (EnsembleWarnings.outcome(ensemble, concerns) == Outcome.UNKNOWN) {
+        } else if (EnsembleWarnings.outcome(ensemble) == Outcome.UNKNOWN) {
             out.println();
             printWrapped("UNKNOWN: ", SafeToStop.UNKNOWN_MEMBERS);
         }

@@ -116,6 +116,31 @@ class UncheckedVerdictsTest {
     }
 
     @Test
+    void voterAtItsConnectionLimit_isUnknown_untilItIsDown() throws Exception {
+        String common = String.join("\n", lines(3));
+        String two = start(1, common) + "," + start(2, common);
+        awaitServing();
+        String limited = start(3, common + "\nmaxClientCnxns=1\nmaxSessionTimeout=600000");
+        String all = two + "," + limited;
+        awaitServing();
+        ZooKeeper client = new ZooKeeper(limited, 600_000, event -> {});
+        try {
+            await().atMost(Duration.ofSeconds(60)).until(() -> client.getState().isConnected());
+
+            assertThat(run("safe-to-stop", "1", "--servers", all)).as("%s", out).isEqualTo(2);
+            assertThat(out.toString().replaceAll("\\s+", " ")).contains("server 3", "maxClientCnxns");
+            assertThat(run("verify", "--servers", all)).as("%s", out).isEqualTo(2);
+        } finally {
+            client.close();
+        }
+
+        servers.getLast().kill();
+        assertThat(run("safe-to-stop", "1", "--servers", all)).as("%s", out).isEqualTo(1);
+        assertThat(run("status", "--servers", all)).as("%s", out).isEqualTo(1);
+        assertThat(run("verify", "--servers", all)).as("%s", out).isEqualTo(2);
+    }
+
+    @Test
     void restartCommandThatRestartsNothing_isNoticedWithoutPeer() throws Exception {
         String common = "4lw.commands.whitelist=srvr\n" + String.join("\n", lines(3));
         String all = start(1, common) + "," + start(2, common) + "," + start(3, common);
