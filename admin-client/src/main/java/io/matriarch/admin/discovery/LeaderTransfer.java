@@ -38,7 +38,7 @@ public final class LeaderTransfer {
     public record Result(Outcome outcome, String message) {}
 
     /**
-     * Requests the transfer once, through the first Matriarch server that responds, and waits until the target leads.
+     * Requests the transfer once, through the first Matriarch server that is serving or else responds, and waits until the target leads.
      *
      * @param problems receives each server that is skipped, with the reason
      */
@@ -46,17 +46,23 @@ public final class LeaderTransfer {
             throws InterruptedException {
         ServerQuery query = new ServerQuery(network);
         boolean hasResponse = false;
+        Address leaderless = null;
         for (Address server : network.serversAt(servers)) {
             ServerReport report = query.report(server, null);
-            if (report.standing() != null || report.version().contains("matriarch")) {
+            boolean isMatriarch = report.standing() != null || report.version().contains("matriarch");
+            if (isMatriarch && report.isServing()) {
                 return completeThrough(network, server, servers, target);
+            } else if (isMatriarch && leaderless == null) {
+                leaderless = server;
             }
             hasResponse |= report.failure() == null;
             if (report.failure() != null) {
                 problems.accept(server + ": " + report.failure());
             }
         }
-        if (!hasResponse) {
+        if (leaderless != null) {
+            return completeThrough(network, leaderless, servers, target);
+        } else if (!hasResponse) {
             return new Result(Outcome.UNKNOWN, "no server responded");
         }
         // The given servers may be ZooKeeper servers of a mixed ensemble.

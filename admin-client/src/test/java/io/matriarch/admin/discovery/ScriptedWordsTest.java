@@ -34,6 +34,24 @@ class ScriptedWordsTest {
     }
 
     @Test
+    void transfer_prefersAServerThatIsServing() throws InterruptedException {
+        Address serving = new Address("127.0.0.1", FreePorts.next());
+        String version = "Zookeeper version: 3.9.5-matriarch-0.3.0\n";
+        Network network = new Network(null, 1000, new Network(null, 1000).access(), (server, word) -> {
+            if (word.startsWith("lead")) {
+                return server.equals(serving) ? "refused: server 2 is already the leader" : "refused: no leader";
+            }
+            return server.equals(serving) ? version + "Mode: follower\n" : version;
+        });
+
+        assertThat(LeaderTransfer.complete(network, List.of(address, serving), 2, _ -> {})
+                        .outcome())
+                .isEqualTo(Outcome.DONE);
+        assertThat(LeaderTransfer.complete(network, List.of(address), 2, _ -> {}))
+                .isEqualTo(new LeaderTransfer.Result(Outcome.NOT_DONE, "no leader"));
+    }
+
+    @Test
     void otherService_isNotAServerWithoutALeader() {
         ServerReport report =
                 new ServerQuery(scripted(Map.of("srvr", "HTTP/1.1 400 Bad Request\n"))).report(address, null);
