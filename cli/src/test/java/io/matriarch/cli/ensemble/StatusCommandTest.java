@@ -38,15 +38,18 @@ class StatusCommandTest {
             assertThat(run("safe-to-stop", "1", "--servers", servers)).isZero();
             assertThat(out.toString()).startsWith("yes: ");
 
+            // The relay in front of a killed server accepts connections and closes them, which does not prove that the
+            // server is down.
             leader.kill();
             TestServer next = ensemble.leader();
-            assertThat(run("status", "--servers", servers)).isEqualTo(1);
+            assertThat(run("status", "--servers", servers)).as("%s", out).isEqualTo(2);
             assertThat(out.toString())
                     .containsPattern("^Server " + next.sid() + " leads epoch \\d+; 2 of 3 voters serving\n")
-                    .contains("WARNING: the ensemble would lose its quorum");
+                    .contains("WARNING: server " + leader.sid() + " did not respond")
+                    .doesNotContain("would lose its quorum");
             assertThat(run("safe-to-stop", Long.toString(next.sid()), "--servers", servers))
-                    .isEqualTo(1);
-            assertThat(out.toString()).startsWith("no: without server " + next.sid());
+                    .isEqualTo(2);
+            assertThat(err.toString()).contains("unknown: without server " + next.sid());
         }
     }
 

@@ -136,7 +136,9 @@ class UncheckedVerdictsTest {
 
         servers.getLast().kill();
         assertThat(run("safe-to-stop", "1", "--servers", all)).as("%s", out).isEqualTo(1);
+        assertThat(out.toString()).startsWith("no: without server 1");
         assertThat(run("status", "--servers", all)).as("%s", out).isEqualTo(1);
+        assertThat(out.toString()).contains("WARNING: the ensemble would lose its quorum");
         assertThat(run("verify", "--servers", all)).as("%s", out).isEqualTo(2);
     }
 
