@@ -292,8 +292,9 @@ class SecuredRunbooksMatrix {
         start("");
         ensemble.stopServer(3);
         Files.writeString(ensemble.home(3).resolve("java.env"), terminal.serverFlags());
-        String plan =
-                terminal.paste("matriarch adopt --json --release 3.9.5 --context admin.properties server3/zoo.cfg");
+        // This installation has no zkServer.sh, so the start command is not tried, and the outcome is unknown.
+        String plan = terminal.paste(
+                "matriarch adopt --json --release 3.9.5 --context admin.properties server3/zoo.cfg || [ $? = 2 ]");
         ensemble.startServer(3);
         ensemble.awaitServing();
         String script = new JsonMapper()
