@@ -21,7 +21,6 @@ import java.util.Objects;
 /** A private, temporary copy of a running server's snapshots and logs. It is the source of a command that has no {@code --from}. */
 public final class ServerHistory implements Closeable {
     private static final int TIMEOUT_MILLIS = 30_000;
-    private static final int DISCOVERY_ATTEMPTS = 5;
     private static final String OTHER_SOURCE =
             "\nUse an administrator's context, such as ensemble/admin. Or specify a backup,"
                     + " a server's dataDir or its zoo.cfg with --from.";
@@ -39,18 +38,14 @@ public final class ServerHistory implements Closeable {
     }
 
     /**
-     * Copies the files of the leader, which has every committed transaction, or else of the first server that sends them.
+     * Copies the files of the leader, which has every committed transaction, or else of the first server that sends them. Fails if the
+     * leader may be a server that could not be read.
      *
      * @param adminUrls the admin ports of {@code servers}; empty to discover them
      */
     public static ServerHistory download(
             List<Address> servers, List<URI> adminUrls, ClientAccess access, Progress progress) throws IOException {
-        List<AdminUrl> urls = List.of();
-        // The discovery has a short timeout, which the first TLS handshake of a JVM can exceed on a busy machine.
-        for (int attempt = 0; attempt < DISCOVERY_ATTEMPTS && urls.isEmpty(); attempt++) {
-            urls = AdminPorts.of(adminUrls, servers, access);
-        }
-        Offer offer = choose(urls, new Network(null, TIMEOUT_MILLIS, access));
+        Offer offer = choose(AdminPorts.of(adminUrls, servers, access), new Network(null, TIMEOUT_MILLIS, access));
         ServerHistory history = new ServerHistory(offer.server());
         try {
             offer.files().download(history.directory, progress);
@@ -66,11 +61,14 @@ public final class ServerHistory implements Closeable {
         }
     }
 
-    private static Offer choose(List<AdminUrl> urls, Network network) throws ArchiveException {
+    private static Offer choose(AdminPorts ports, Network network) throws ArchiveException {
         List<Offer> offers = new ArrayList<>();
-        StringBuilder reasons = new StringBuilder(
-                urls.isEmpty() ? " none announces an admin port. Name it as matriarch.adminUrls in the context." : "");
-        for (AdminUrl url : urls) {
+        StringBuilder reasons = new StringBuilder();
+        ports.missed().forEach(missed -> reasons.append("\n  ").append(missed));
+        if (ports.urls().isEmpty() && reasons.isEmpty()) {
+            reasons.append(" none announces an admin port. Name it as matriarch.adminUrls in the context.");
+        }
+        for (AdminUrl url : ports.urls()) {
             AdminClient admin = new AdminClient(url, network);
             try {
                 offers.add(new Offer(admin, new HistoryFilesQuery(admin)));
@@ -79,7 +77,7 @@ public final class ServerHistory implements Closeable {
                         .path("server_stats")
                         .path("server_state")
                         .asString("");
-                if (state.equals("leader")) {
+                if (state.equals("leader") || state.equals("standalone")) {
                     return offers.getLast();
                 }
             } catch (IOException e) {
@@ -88,6 +86,10 @@ public final class ServerHistory implements Closeable {
         }
         if (offers.isEmpty()) {
             throw new ArchiveException("Cannot read the history from a server:" + reasons + OTHER_SOURCE);
+        } else if (!ports.missed().isEmpty()) {
+            throw new ArchiveException(
+                    "Cannot read the history from the leader, and another server may lack the latest changes:" + reasons
+                            + "\nRun the command again. To use another server's history, list only that server in --servers.");
         }
         return offers.getFirst();
     }

@@ -25,7 +25,7 @@ public record DataOrigin(String members, @Nullable TxnHeader newestSession) {
             return false;
         }
         Mark opened = new Mark(newestSession.zxid(), newestSession.timeMillis());
-        for (AdminUrl admin : AdminPorts.of(adminUrls, servers, access)) {
+        for (AdminUrl admin : AdminPorts.of(adminUrls, servers, access).urls()) {
             try {
                 if (opened.equals(new SessionHistoryQuery(admin, access, newestSession.clientId())
                         .history()

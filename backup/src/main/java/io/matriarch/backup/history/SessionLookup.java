@@ -119,15 +119,16 @@ public final class SessionLookup {
         // Servers on one host report the same default port.
         Set<AdminUrl> all = new LinkedHashSet<>();
         for (ServerReport server : EnsembleReport.of(network, addresses).servers()) {
-            List<AdminUrl> ports =
-                    server.failure() == null ? AdminPorts.of(List.of(server.address()), access) : List.of();
-            if (ports.isEmpty()) {
-                notes.accept(server.address()
-                        + (server.failure() == null
-                                ? " reports no admin port. Use --data-dir on its host."
-                                : " did not respond: " + server.failure()));
+            if (server.failure() != null) {
+                notes.accept(server.address() + " did not respond: " + server.failure());
+                continue;
             }
-            all.addAll(ports);
+            AdminPorts ports = AdminPorts.of(List.of(), List.of(server.address()), network);
+            ports.missed().forEach(missed -> notes.accept("cannot find the admin port of " + missed + "."));
+            if (ports.urls().isEmpty() && ports.missed().isEmpty()) {
+                notes.accept(server.address() + " reports no admin port. Use --data-dir on its host.");
+            }
+            all.addAll(ports.urls());
         }
         return List.copyOf(all);
     }

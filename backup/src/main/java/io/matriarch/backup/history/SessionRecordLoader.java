@@ -43,7 +43,9 @@ final class SessionRecordLoader {
         }
         for (String other : sources.records()) {
             if (other.matches("(?i)https?://.*")) {
-                AdminPorts.of(List.of(uri(other)), List.of(), sources.access()).forEach(this::fetch);
+                AdminPorts.of(List.of(uri(other)), List.of(), sources.access())
+                        .urls()
+                        .forEach(this::fetch);
                 continue;
             }
             Path dataDir = dataDir(Path.of(other));
@@ -59,9 +61,10 @@ final class SessionRecordLoader {
 
     /** Adds the records of the running servers in a connect string. */
     void queryServers(String servers) {
-        for (AdminUrl admin : AdminPorts.of(sources.adminUrls(), addressesIn(servers), sources.access())) {
-            fetch(admin);
-        }
+        AdminPorts ports = AdminPorts.of(sources.adminUrls(), addressesIn(servers), sources.access());
+        ports.missed()
+                .forEach(missed -> notes.accept("cannot read the session record of " + LogText.escape(missed) + "."));
+        ports.urls().forEach(this::fetch);
     }
 
     static List<Address> addressesIn(String servers) {

@@ -47,7 +47,7 @@ final class LeaderLocator {
                 + new Address(leader.address().host(), AdminSettings.DEFAULT_PORT));
         if (urls.isEmpty()) {
             urls = Stream.concat(
-                            AdminPorts.of(List.of(leader.address()), network.access()).stream(),
+                            AdminPorts.of(List.of(), List.of(leader.address()), network).urls().stream(),
                             Stream.of(new AdminUrl(usual, leader.address().selected())))
                     .distinct()
                     .toList();

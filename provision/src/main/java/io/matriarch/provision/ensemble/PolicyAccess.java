@@ -104,7 +104,7 @@ public final class PolicyAccess {
     List<AdminUrl> adminPorts(List<Address> servers) {
         EnsembleDirectory directory = directory();
         return directory == null
-                ? AdminPorts.of(context.adminUrls(), servers, context.access())
+                ? AdminPorts.of(context.adminUrls(), servers, context.access()).urls()
                 : servers.stream()
                         .map(server -> new AdminUrl(
                                 URI.create(directory.inventory().blueprint().adminUrl(server.host())), null))
