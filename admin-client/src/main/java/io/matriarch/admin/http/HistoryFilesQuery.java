@@ -61,8 +61,8 @@ public final class HistoryFilesQuery {
                     out.write(chunk, 0, count);
                     left -= count;
                     doneBytes += count;
-                    long megabytes = doneBytes >> 20;
-                    progress.show(() -> "Copied " + megabytes + " of " + (totalBytes >> 20) + " MB");
+                    long megabytes = Math.ceilDiv(doneBytes, 1 << 20);
+                    progress.show(() -> "Copied " + megabytes + " of " + Math.ceilDiv(totalBytes, 1 << 20) + " MB");
                 }
             }
             Files.setLastModifiedTime(copy, FileTime.fromMillis(file.timeMillis()));

@@ -33,8 +33,8 @@ public final class StoredPolicy {
     /** Returns the warning for a database whose history may have continued after {@code end}. */
     public static String unknownAfter(Zxid end) {
         return "Revocations and other changes to the isolation policy after zxid " + end
-                + " are unknown, so a certificate that was revoked later works again. Before clients connect, run 'matriarch"
-                + " deploy' in the directory from 'matriarch init'. Without one, an administrator must apply them to "
+                + " are unknown. A certificate that was revoked later works again, unless 'matriarch deploy' has applied the"
+                + " revocations that the directory from 'matriarch init' records. An administrator must apply any others to "
                 + IsolationPolicy.PATH + " again.";
     }
 
