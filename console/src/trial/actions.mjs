@@ -190,6 +190,7 @@ const CASES = {
     await page.shows('Done.');
     await page.click('Close');
     await page.shows('The last run failed with exit code 1.');
+    await page.shows(`${path} (job, last run failed)`);
     await page.shows('Schedule: 0 3 1 1 * (');
     assert.match(await page.text(), /Next run: \d{4}-\d\d-\d\d \d\d:\d\d:00 UTC\./);
     assert.equal(await page.evaluate("document.querySelectorAll('.job-runs .failed .icon-bad').length"), 1);

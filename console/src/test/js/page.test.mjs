@@ -96,3 +96,14 @@ test('only not_done says that nothing was changed', async () => {
   const outcomes = ['done', 'not_done', 'partly_done', 'unknown', undefined];
   assert.deepEqual(outcomes.filter((one) => outcomeTitle(one).includes('Nothing')), ['not_done']);
 });
+
+test('the label of a job shows a last run that did not succeed', async () => {
+  const { jobLabel } = await load('text.js');
+  assert.deepEqual([null, 'done', 'failed'].map((lastOutcome) => jobLabel({ lastOutcome })), ['job', 'job', 'job, last run failed']);
+  assert.equal(jobLabel({ pausedSinceMillis: 1, lastOutcome: 'timed out' }), 'paused job, last run timed out');
+});
+
+test('a search ignores surrounding spaces and a trailing slash', async () => {
+  const { searchText } = await load('text.js');
+  assert.deepEqual(['/a/b ', '/a/b/', ' /a b// ', '/', '0x1 '].map(searchText), ['/a/b', '/a/b', '/a b', '/', '0x1']);
+});

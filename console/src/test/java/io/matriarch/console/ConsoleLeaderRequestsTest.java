@@ -74,6 +74,22 @@ class ConsoleLeaderRequestsTest {
     }
 
     @Test
+    void failedRun_isShownInTheList() throws Exception {
+        try (TestEnsemble ensemble = TestEnsemble.start(1);
+                RunningConsole console = new RunningConsole(ensemble.connectString(), null, true);
+                ElectionSession session =
+                        ElectionSession.builder(ensemble.connectString()).start()) {
+            session.job("/report", Schedule.every(Duration.ofDays(36_500)), due -> {
+                throw new IllegalStateException("The report fails.");
+            });
+            await().until(() -> console.get("candidates?path=/report").hasNonNull("leaderSinceMillis"));
+            assertThat(send(console, "GET", "/candidates", 200)).contains("\"lastOutcome\":null");
+            send(console, "POST", "/leader/run?path=/report", 200);
+            await().until(() -> send(console, "GET", "/candidates", 200).contains("\"lastOutcome\":\"failed\""));
+        }
+    }
+
+    @Test
     void requestThatCannotBeWithdrawn_endsWithItsOwnSession() throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.start(1);
                 RunningConsole console = new RunningConsole(ensemble.connectString(), null, true)) {

@@ -100,8 +100,9 @@ class ConsoleOutcomeTest {
         assertThat(before - client.getAllChildrenNumber("/tree")).isEqualTo(1499);
         assertThat(response.path("outcome").asString("")).isEqualTo("partly_done");
         assertThat(response.path("message").asString()).contains("1,499", "/tree/0/kept");
-        assertThat(outcome("DELETE", "znode?path=/tree&version=0&recursive=true", ""))
-                .isEqualTo("not_done");
+        JsonNode repeated = send(console, "DELETE", "znode?path=/tree&version=0&recursive=true", "");
+        assertThat(repeated.path("outcome").asString("")).isEqualTo("not_done");
+        assertThat(repeated.path("message").asString()).contains("/tree/0/kept");
     }
 
     @ParameterizedTest

@@ -296,6 +296,22 @@ class ConsoleTest {
     }
 
     @Test
+    void playgroundNamesNoLeaderWithoutAQuorum() throws Exception {
+        for (String query : List.of(
+                "servers=3&happenings=kill-1-4000,kill-2-8000",
+                "servers=3&happenings=kill-1-4000,cut-3-8000",
+                "servers=5&happenings=kill-1-4000,kill-2-4000,kill-3-4000")) {
+            assertThat(console.get("playground?seed=1&" + query).path("leader").isNull())
+                    .as(query)
+                    .isTrue();
+        }
+        assertThat(console.get("playground?seed=1&servers=3&happenings=kill-1-4000,cut-2-5000,heal-1-6000")
+                        .path("leader")
+                        .isInt())
+                .isTrue();
+    }
+
+    @Test
     void clientsOfThePlaygroundWaitWhileTheirLeaderIsCutOff() throws Exception {
         String query = "playground?servers=5&happenings=cut-5-3000";
         assertThat(console.get(query).path("writes").isNull()).isTrue();

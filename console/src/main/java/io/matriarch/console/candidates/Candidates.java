@@ -77,7 +77,8 @@ public final class Candidates {
                         root.put("complete", false);
                         break;
                     }
-                    one(elections.addObject(), state);
+                    RunHistory history = state.job() == null ? null : RunHistory.read(client, state.job(), null);
+                    one(elections.addObject(), state, history);
                 } else if (state.job() != null) {
                     leaderless.add(state.job().path());
                 }
@@ -94,12 +95,12 @@ public final class Candidates {
                 ReadLimit.childrenThatFit(client, parent, names.subList(0, Math.min(names.size(), MAX_SHOWN)));
         ElectionState state = ElectionState.read(client, path, fitting, null);
         ObjectNode node = Json.MAPPER.createObjectNode();
-        one(node, state);
+        JobState job = state.job();
+        RunHistory history = job == null ? null : RunHistory.read(client, job, null);
+        one(node, state, history);
         ArrayNode line = node.putArray("line");
         state.queue().candidates().forEach(candidate -> CandidateJson.into(line.addObject(), candidate));
-        JobState job = state.job();
-        if (job != null) {
-            RunHistory history = RunHistory.read(client, job, null);
+        if (job != null && history != null) {
             JobSchedule schedule = JobSchedule.read(client, job.path());
             history.addTo(node.withObjectProperty("job")
                     .put("schedule", schedule.text())
@@ -115,7 +116,18 @@ public final class Candidates {
         return time == null ? null : TimeUnit.MILLISECONDS.convert(Duration.between(Instant.EPOCH, time));
     }
 
-    private void one(ObjectNode node, ElectionState state) {
+    /** Returns the outcome of the latest run that is not in progress, or null if there is none. */
+    private static @Nullable String lastOutcome(RunHistory history) {
+        return history.problem() != null
+                ? "unknown"
+                : history.runs().reversed().stream()
+                        .map(history::outcome)
+                        .filter(outcome -> !outcome.equals("running"))
+                        .findFirst()
+                        .orElse(null);
+    }
+
+    private void one(ObjectNode node, ElectionState state, @Nullable RunHistory history) {
         ElectionQueue line = state.queue();
         CandidateZnode leader = line.leader();
         note(line.path(), leader);
@@ -130,8 +142,11 @@ public final class Candidates {
                 .put("next", line.next().orElse(null))
                 .put("obstacle", state.obstacle());
         JobState job = state.job();
-        if (job != null) {
-            node.putObject("job").put("path", job.path()).put("pausedSinceMillis", millis(job.pausedSince()));
+        if (job != null && history != null) {
+            node.putObject("job")
+                    .put("path", job.path())
+                    .put("pausedSinceMillis", millis(job.pausedSince()))
+                    .put("lastOutcome", lastOutcome(history));
         }
         ArrayNode seen = node.putArray("reigns");
         synchronized (leaderships) {

@@ -67,6 +67,7 @@ public final class PlaygroundRunner {
         root.set("elections", elections);
         addFinalState(
                 root,
+                servers,
                 elections.path(0),
                 all.stream().filter(action -> action.atMillis() <= reached).toList());
         String chosen = id == null ? elections.path(0).path("id").asString("") : id;
@@ -74,22 +75,34 @@ public final class PlaygroundRunner {
         return root;
     }
 
-    /** Adds the leader and the killed servers at the end. A killed server records nothing, so the journals alone cannot tell. */
-    private static void addFinalState(ObjectNode root, JsonNode lastElection, List<Playground.Action> actions) {
+    /**
+     * Adds the leader and the killed servers at the end. The journals alone cannot tell: a killed server records nothing, and a leader
+     * without a quorum may not have noticed yet.
+     */
+    private static void addFinalState(
+            ObjectNode root, int servers, JsonNode lastElection, List<Playground.Action> actions) {
         int winner = lastElection.path("leader").asInt(0);
         long electedMicros = lastElection.path("atMicros").asLong(0)
                 + lastElection.path("tookMicros").asLong(0);
         boolean isLeading = winner != 0 && lastElection.path("tookMicros").isNumber();
         Set<Integer> down = new TreeSet<>();
+        Set<Integer> isolated = new TreeSet<>();
         for (Playground.Action action : actions) {
             if (action.kind() == Playground.Kind.KILL) {
                 down.add(action.sid());
                 isLeading &= action.sid() != winner || BEGIN_MICROS + action.atMillis() * 1000 < electedMicros;
             } else if (action.kind() == Playground.Kind.START) {
                 down.remove(action.sid());
+            } else if (action.kind() == Playground.Kind.CUT) {
+                isolated.add(action.sid());
+            } else if (action.kind() == Playground.Kind.HEAL) {
+                isolated.clear();
             }
         }
-        root.put("leader", isLeading && !down.contains(winner) ? (Integer) winner : null);
+        Set<Integer> unreachable = new TreeSet<>(down);
+        unreachable.addAll(isolated);
+        boolean hasQuorum = !unreachable.contains(winner) && servers - unreachable.size() > servers / 2;
+        root.put("leader", isLeading && hasQuorum ? (Integer) winner : null);
         down.forEach(root.putArray("down")::add);
     }
 

@@ -220,7 +220,7 @@ public final class Writes {
         OptionalInt atomically = OptionalInt.empty();
         try {
             if (count < MAX_ATOMIC_ZNODES) {
-                atomically = client.tryDeleteSubtree(path, version);
+                atomically = tryRemoveRecursive(client, path, version, count);
             }
             if (atomically.isEmpty() && count < MAX_MULTI_OPS) {
                 atomically = tryDeleteInOneMulti(client, path, version);
@@ -229,6 +229,21 @@ public final class Writes {
             throw ApiException.ofWrite(e, path);
         }
         return atomically.isPresent() ? atomically.getAsInt() : deleteInSteps(client, path, version);
+    }
+
+    /** A denied removeRecursive does not name the znode at fault. A multi does, and is equally atomic. */
+    private OptionalInt tryRemoveRecursive(BatchClient client, String path, int version, int count)
+            throws ApiException, KeeperException, InterruptedException {
+        try {
+            return client.tryDeleteSubtree(path, version);
+        } catch (KeeperException.NoAuthException e) {
+            OptionalInt deleted =
+                    count < MAX_MULTI_OPS ? tryDeleteInOneMulti(client, path, version) : OptionalInt.empty();
+            if (deleted.isEmpty()) {
+                throw ApiException.of(new KeeperException.NoAuthException(), path + " or a znode below it");
+            }
+            return deleted;
+        }
     }
 
     private static long deleteInSteps(ZooKeeper client, String path, int version)
@@ -276,7 +291,7 @@ public final class Writes {
             return OptionalInt.empty();
         }
         try {
-            return OptionalInt.of(client.multi(ops).size());
+            return OptionalInt.of(execute(client, ops).size());
         } catch (KeeperException.NoNodeException | KeeperException.NotEmptyException e) {
             return OptionalInt.empty();
         }

@@ -4,7 +4,7 @@ import { address, brief, h, item, link, picture, table } from './dom.js';
 import { icon, notice } from './icons.js';
 import { leadLine, legend, periodLine, withUnknown } from './lead.js';
 import { requests } from './requests.js';
-import { shorten } from './text.js';
+import { jobLabel, shorten } from './text.js';
 import { answer, capital, connectionOptions, copyable, day, figure, millis, moment, plural, since } from './words.js';
 
 /** Labels a candidate with its process, and its data if that is short, printable text. The last resort is the name of its znode. */
@@ -95,7 +95,7 @@ export default (parts) => {
         table('picks', ['Election', 'Leader', 'Leader for|Unknown for other libraries', `Since ${day(from)}`,
           '#Changes|Leader changes since the console started',
           '#Waiting'], elections.map((one) => [{ 'aria-selected': String(one.path === chosen.path) },
-          [item(`candidates${one.path}`, false, brief(pathOf(one))), one.job && (one.job.pausedSinceMillis ? ' (paused job)' : ' (job)')],
+          [item(`candidates${one.path}`, false, brief(pathOf(one))), one.job && ` (${jobLabel(one.job)})`],
           [nameOf(one.leader), one.stuckSinceMillis && ' (stuck)'], one.leaderSinceMillis && since(one.leaderSinceMillis),
           strip(one.reigns, from, now), one.reigns.length - 1, one.candidates - 1])),
         jobsWithoutInstances.map((one) => notice('info', ['The job ', link(`candidates${one}`, brief(one)), ' has no instances.'])),

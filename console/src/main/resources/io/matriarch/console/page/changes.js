@@ -18,6 +18,13 @@ const aclText = (node) => node.acl.map((one) => `${one.scheme}:${one.id}:${permi
 /** Returns the dialog that follows a successful write, if there is one. */
 const warn = ({ outcome, warnings }) => warnings && (() => inform(outcomeTitle(outcome), warnings.map((text) => notice('warn', text))));
 
+/** Returns an error handler that words a conflict for the user. The API's message addresses programs. */
+const explainConflict = (path, modified, step) => (refusal) => {
+  const problem = { BADVERSION: modified, RECREATED: `${named(path)} was deleted and created again` }[refusal.code];
+  if (problem && refusal.outcome === 'not_done') refusal.message = `${problem} after you opened it. Close this dialog, ${step}.`;
+  throw refusal;
+};
+
 /** Writes the data. On a conflict, returns the dialog that shows both versions. */
 async function write(path, text, { version, czxid }, done) {
   try {
@@ -59,13 +66,15 @@ function create(path, node) {
 }
 
 /** Asks for confirmation, lists the consequences, and deletes the znode. */
-function remove(path, node) {
+function remove(path, node, done) {
   writeForm(`Delete ${named(path)}?`, [
     node.session && h('p', h('b', `Session ${node.session} owns this znode and will lose any lock or leadership based on it.`)),
     node.children > 0 && h('p', `This also deletes ${plural(node.children, 'child znode')} and all other descendants.`),
     h('p', node.size ? `${plural(node.size, 'byte')} of data will be lost.` : 'The znode has no data.')],
   node.children ? 'Delete recursively' : `Delete version ${node.version}`, async () => {
-    await ask('znode', { path, version: node.version, czxid: node.czxid, recursive: node.children > 0 }, { method: 'DELETE' });
+    await ask('znode', { path, version: node.version, czxid: node.czxid, recursive: node.children > 0 }, { method: 'DELETE' })
+      .catch((refusal) => { done(); throw refusal; })
+      .catch(explainConflict(path, `${named(path)} was modified`, 'review the znode, and choose Delete again'));
     location.hash = address(`tree${path.slice(0, path.lastIndexOf('/'))}`);
   });
 }
@@ -78,7 +87,8 @@ function permit(path, node, done) {
       return { scheme, id, perms };
     });
     const expected = { path, version: node.aclVersion, czxid: node.czxid };
-    return warn(await ask('acl', expected, { method: 'PUT', body: JSON.stringify(acl) }).finally(done));
+    return warn(await ask('acl', expected, { method: 'PUT', body: JSON.stringify(acl) }).finally(done)
+      .catch(explainConflict(path, `The ACL of ${named(path)} was modified`, 'review the current ACL, and choose Edit ACL again')));
   });
 }
 
@@ -87,4 +97,4 @@ export const changes = (path, node, done) => [
   node.encoding === 'utf-8' && change('Edit', () => edit(path, node, done)),
   node.kind !== 'ephemeral' && change('Create child', () => create(path, node)),
   change('Edit ACL', () => permit(path, node, done)),
-  path !== '/' && change('Delete', () => remove(path, node))];
+  path !== '/' && change('Delete', () => remove(path, node, done))];

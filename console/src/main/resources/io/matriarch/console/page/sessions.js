@@ -3,7 +3,7 @@ import { ask } from './api.js';
 import { change, inform, writeForm } from './dialog.js';
 import { address, h, item, table, znodeLink } from './dom.js';
 import { icon, notice, warnings } from './icons.js';
-import { outcomeTitle, shorten, withoutWhitelistAdvice } from './text.js';
+import { outcomeTitle, searchText, shorten, withoutWhitelistAdvice } from './text.js';
 import { answer, figure, plural, since, whitelistAdvice } from './words.js';
 
 const MOST = 4; // ephemeral znodes listed per session
@@ -71,7 +71,8 @@ export default (parts) => {
   const key = {}; // a reused field would keep the text that was typed at another URL
   return {
     every: 3000,
-    load: () => ask('sessions', { find: text, ...(text.startsWith('0x') ? { watches: true } : { ephemerals: MOST }) }),
+    load: () => ask('sessions', {
+      find: searchText(text), ...(searchText(text).startsWith('0x') ? { watches: true } : { ephemerals: MOST }) }),
     draw(data, redraw, reload) {
       const { sessions, total, matching, notTold, omissions, mayEnd } = data;
       if (!total && notTold.length) {
@@ -83,13 +84,13 @@ export default (parts) => {
         history.replaceState(null, '', address(`sessions/${text}`));
         reload();
       };
-      const chosen = sessions.find((one) => one.session === text);
-      return h('div.all', headline(data, text), warnings(omissions),
+      const chosen = sessions.find((one) => one.session === searchText(text));
+      return h('div.all', headline(data, searchText(text)), warnings(omissions),
         h('input.filter', { key, type: 'search', 'data-find': '', value: text, input, 'aria-label': 'Find clients',
           placeholder: 'Client address, session id or path' }),
         h('div.board', table('sessions', ['Client', 'Session', 'Server', 'Ephemeral znodes', '#Requests/s',
           '#Latency (ms)|Average', '#Timeout (s)', '#Connected for'], sessions.map((one) => [
-          { 'aria-selected': String(one.session === text) },
+          { 'aria-selected': String(one === chosen) },
           [item(`sessions/${one.session}`, false, one.client), one.console && h('small', 'this console')],
           h('code', one.session), one.server, owned(one),
           figure(one.requestsPerSecond), figure(one.latencyMillis), figure(one.timeoutMillis / 1000),

@@ -43,6 +43,13 @@ export const outcomeTitle = (/** @type {string} */ outcome) => OUTCOMES[outcome]
 /** Turns a message of the API into a sentence. */
 export const sentence = (/** @type {string} */ text) => text.slice(0, 1).toUpperCase() + text.slice(1).trimEnd().replace(/\.?$/, '.');
 
+/** Returns the label of a job in the list of elections. */
+export const jobLabel = ({ pausedSinceMillis, lastOutcome }) =>
+  `${pausedSinceMillis ? 'paused job' : 'job'}${lastOutcome && lastOutcome !== 'done' ? `, last run ${lastOutcome}` : ''}`;
+
+/** Removes surrounding spaces, and the trailing slash of a path, from the text of a search. */
+export const searchText = (/** @type {string} */ text) => text.trim().replace(/(?<=[^/])\/+$/, '');
+
 /** Returns the id of a server election in a URL. An election in progress has no epoch yet, so its start identifies it. */
 export const electionLinkId = ({ id, atMicros }) => (id === 'now' ? `since-${atMicros}` : id);
 
