@@ -1,7 +1,9 @@
 package io.matriarch.provision.ensemble;
 
 import io.matriarch.admin.member.OperationException;
+import io.matriarch.core.isolation.IsolationPolicy;
 import io.matriarch.provision.directory.App;
+import io.matriarch.provision.directory.AppCredentials;
 import io.matriarch.provision.directory.Blueprint;
 import io.matriarch.provision.directory.Certificates;
 import io.matriarch.provision.directory.EnsembleDirectory;
@@ -97,7 +99,7 @@ public final class DirectoryPull {
             if (app.custody() != App.Custody.REMOVED) {
                 pulled = pulled.with(
                         known != null
-                                ? known.with(known.revoked() || app.revoked(), app.parsedRules(), app.share())
+                                ? known.with(known.revoked() || isRevokedBy(app, known), app.parsedRules(), app.share())
                                 : app.with(App.Custody.FOREIGN));
             }
         }
@@ -111,6 +113,14 @@ public final class DirectoryPull {
             PrivateFiles.write(directory.root().resolve(HostFiles.SECRETS), secrets);
         }
         directory.save(pulled.withPolicyRevision(Math.max(own.policyRevision(), pulled.policyRevision())));
+    }
+
+    /** The other copy's flag describes its own key. It applies only if this copy has no key, and would otherwise issue one. */
+    private boolean isRevokedBy(App pulled, App known) throws IOException {
+        AppCredentials own = new AppCredentials(directory, known);
+        return own.exists()
+                ? IsolationPolicy.of(pulled.parsedRules()).isRevoked(List.of(own.identity()), own.issuedSeconds())
+                : pulled.revoked();
     }
 
     private void takeFiles(Map<Server, HostState> states) throws IOException {

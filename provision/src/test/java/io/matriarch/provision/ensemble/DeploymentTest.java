@@ -9,6 +9,7 @@ import io.matriarch.admin.report.Outcome;
 import io.matriarch.core.isolation.IsolationPolicy;
 import io.matriarch.core.isolation.IsolationRule;
 import io.matriarch.provision.directory.App;
+import io.matriarch.provision.directory.AppCredentials;
 import io.matriarch.provision.directory.Blueprint;
 import io.matriarch.provision.directory.EnsembleDirectory;
 import io.matriarch.provision.directory.HostFiles;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plans, rolling updates and rollbacks on fake hosts. Every wait has a limit of zero, so a test never depends on time. */
@@ -420,15 +422,23 @@ class DeploymentTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void aPull_keepsTheRevocationOfEitherCopy(boolean isRevokedHere) throws Exception {
+    @CsvSource({"true, NONE, true", "false, OWN_KEY, true", "false, OTHER_KEY, false"})
+    void aPull_keepsARevocationOfThisCopysKey(boolean isRevokedHere, String revokedThere, boolean isRevoked)
+            throws Exception {
         found(1, 0);
         App app = new App("reports", App.Kind.APP, "/reports", null, isRevokedHere, List.of(), App.Share.UNLIMITED);
         App other = new App("billing", App.Kind.APP, "/billing", null, false, List.of(), App.Share.UNLIMITED);
         directory.save(directory.inventory().with(app));
+        List<IsolationRule> rules = List.of();
+        if (!revokedThere.equals("NONE")) {
+            Id key = revokedThere.equals("OWN_KEY")
+                    ? new AppCredentials(directory, app).identity()
+                    : new Id("digest", "reports:older");
+            rules = List.of(new IsolationRule.Revocation(IsolationRule.Revocation.ALL, key));
+        }
         Inventory deployed = directory
                 .inventory()
-                .with(app.with(!isRevokedHere, List.of(), app.share()))
+                .with(app.with(!rules.isEmpty(), rules, app.share()))
                 .with(other)
                 .withPolicyRevision(5);
         fake.host("zk1").files.put(InventoryFile.NAME, InventoryFile.format(deployed));
@@ -436,7 +446,7 @@ class DeploymentTest {
 
         new DirectoryPull(new ManagedEnsemble(directory, directory.admin(), runner, fake, fake), line -> {}).run();
 
-        assertThat(directory.inventory().requireApp("reports").revoked()).isTrue();
+        assertThat(directory.inventory().requireApp("reports").revoked()).isEqualTo(isRevoked);
         // The other copy may have revoked this name since its last deploy.
         assertThat(directory.inventory().requireApp("billing").custody()).isEqualTo(App.Custody.FOREIGN);
         assertThat(directory.of(other)).doesNotExist();
