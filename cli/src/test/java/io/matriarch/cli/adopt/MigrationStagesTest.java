@@ -2,19 +2,33 @@ package io.matriarch.cli.adopt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.cli.check.CheckOptions;
 import io.matriarch.cli.ensemble.QuorumStores;
 import io.matriarch.harness.process.ProcessCommand;
 import io.matriarch.junit.VerifyTier;
+import io.matriarch.provision.check.LimitResult.Status;
+import io.matriarch.provision.check.ServerCheck;
+import io.matriarch.provision.check.ShellVariable;
 import io.matriarch.server.config.ConfigCheck;
 import io.matriarch.server.config.ConfigLine.Effect;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.ServerConfig;
+import io.matriarch.storage.RealFileSystem;
+import io.matriarch.storage.SnapshotExport;
+import io.matriarch.wire.Acl;
+import io.matriarch.wire.Bytes;
+import io.matriarch.wire.Id;
+import io.matriarch.wire.Zxid;
+import io.matriarch.wire.disk.NodeRecord;
+import io.matriarch.wire.disk.SnapshotPiece;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -140,6 +154,80 @@ class MigrationStagesTest {
         assertThat(String.join(" ", stages().findValuesAsString("number"))).isEqualTo(numbers);
         assertThat(adopt()).contains("Start ZooKeeper").doesNotContain("Stop ZooKeeper");
         assertThat(adopt().contains("Allow this server to lead")).isEqualTo(numbers.contains("3"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "1 | THREE                                                     | true",
+                "4 | THREE server.4=127.0.0.1:2889:3889:observer               | true",
+                "1 | THREE group.1=1:2:3 weight.1=2                            | true",
+                "1 | THREE electionAlg=0                                       | false",
+                "1 | server.1=127.0.0.1:2888:3888 server.2=127.0.0.2:2888:3888 | false",
+            })
+    void sectionThatStep4Names_isPrintedIfAnotherServerCanTakeStep3(int id, String lines, boolean isPrinted)
+            throws IOException {
+        configure(id, lines.replace("THREE", THREE));
+
+        assertThat(adopt().contains("another server has taken step 3: 1. ")).isEqualTo(isPrinted);
+    }
+
+    @Test
+    void step4_namesAListThatTheJsonHas() throws IOException {
+        configure(1, THREE);
+
+        assertThat(stages().at("/3/steps/0/what").asString()).contains("\"steps\" in JSON");
+        assertThat(new JsonMapper().readTree(adopt("--json")).get("steps").toString())
+                .contains("Stop ZooKeeper", "Start Matriarch");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "maxClientCnxns=60, true, false",
+        "skipACL=yes, false, false",
+        "enforce.auth.enabled=true enforce.auth.schemes=digest, true, true"
+    })
+    void unreadableZnode_requiresAContextOnlyToVerify(String lines, boolean forVerify, boolean forOthers)
+            throws IOException {
+        configure(1, THREE + " " + lines);
+        storeUnreadableZnode();
+
+        assertThat(new JsonMapper().readTree(adopt("--json")).findValuesAsString("command"))
+                .filteredOn(command -> command.matches("matriarch (ensemble|shell) .*"))
+                .anyMatch(command -> command.contains(" verify "))
+                .anyMatch(command -> command.contains(" safe-to-stop "))
+                .anyMatch(command -> command.endsWith(" sync /"))
+                .allSatisfy(command -> assertThat(command.contains("--context"))
+                        .as(command)
+                        .isEqualTo(command.contains(" verify ") ? forVerify : forOthers));
+    }
+
+    @Test
+    void serverCheck_explainsTheVariablesOfItsCommand() throws IOException {
+        Path zooCfg = configure(1, THREE.replaceAll("0\\.(\\d):2888:3888", "0.1:288$1:388$1"));
+        storeUnreadableZnode();
+
+        ServerCheck check =
+                ServerCheck.of(zooCfg).withCommands(zooCfg, true, CheckOptions.settings(CheckOptions.connection()));
+
+        assertThat(String.join("\n", check.findings(Status.UNKNOWN)))
+                .contains(ShellVariable.CONTEXT.word(), ShellVariable.CONTEXT.meaning)
+                .contains(ShellVariable.SERVERS.word(), ShellVariable.SERVERS.meaning);
+    }
+
+    private void storeUnreadableZnode() throws IOException {
+        Iterator<SnapshotPiece> pieces = List.<SnapshotPiece>of(
+                        new SnapshotPiece.Tables(Map.of(), Map.of(1L, List.of(new Acl(31, new Id("sasl", "ann"))))),
+                        new SnapshotPiece.Nodes(List.of(
+                                new NodeRecord("", Bytes.EMPTY, -1, 0, 0, 0, 0, 0, 0, 0, 0, 0),
+                                new NodeRecord("/ann", Bytes.EMPTY, 1, 0, 0, 0, 0, 0, 0, 0, 0, 0))),
+                        SnapshotPiece.End.BARE)
+                .iterator();
+        Path data = Files.createDirectories(root.resolve("the data/version-2"));
+        SnapshotExport.write(new RealFileSystem(), data.resolve("snapshot.5").toString(), new Zxid(5), pieces::next);
+        Files.writeString(data.resolve("currentEpoch"), "0");
+        Files.writeString(data.resolve("acceptedEpoch"), "0");
     }
 
     /** The file has no final line break. */

@@ -141,8 +141,7 @@ public record Adoption(
     }
 
     EnsembleCommandLines commands(ServerConfig config) {
-        return new EnsembleCommandLines(
-                config, installation.zooCfg(), !installation.isContainer(), check.needsCredentials(), connection);
+        return new EnsembleCommandLines(config, installation.zooCfg(), !installation.isContainer(), check, connection);
     }
 
     private static JvmOptions optionsOf(@Nullable RunningServer running, SystemSetup around) {

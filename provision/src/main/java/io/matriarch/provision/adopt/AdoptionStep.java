@@ -17,17 +17,15 @@ public record AdoptionStep(String what, @Nullable String command) {
 
     /** Returns {@code steps}, after a step that asks for the variables of their commands, if they have any. */
     static List<AdoptionStep> withVariables(List<AdoptionStep> steps) {
-        String variables = Stream.of(ShellVariable.values())
-                .filter(variable -> steps.stream().anyMatch(step -> step.uses(variable)))
+        List<String> commands = steps.stream()
+                .flatMap(step -> Stream.ofNullable(step.command()))
+                .toList();
+        String variables = ShellVariable.usedIn(commands).stream()
                 .map(variable -> "Set the shell variable " + variable + " to " + variable.meaning + ".")
                 .collect(Collectors.joining(" "));
         return variables.isEmpty()
                 ? steps
                 : Stream.concat(Stream.of(new AdoptionStep(variables, null)), steps.stream())
                         .toList();
-    }
-
-    private boolean uses(ShellVariable variable) {
-        return command != null && command.contains(variable.word());
     }
 }

@@ -29,7 +29,7 @@ public final class MigrationStages {
             omitted.put(Kind.VOTE, "it requires electionAlg=3");
         } else if (!config.ownEntry().map(MemberConfig::isParticipant).orElse(false)) {
             omitted.put(Kind.VOTE, "this server is an observer");
-        } else if (!server.hasQuorumWithoutThisServer()) {
+        } else if (!server.hasQuorumWithout(config.self())) {
             omitted.put(Kind.VOTE, "no leader can be elected without this server");
         }
         if (ObserverLayout.idFor(config).isEmpty()) {
@@ -69,9 +69,15 @@ public final class MigrationStages {
         return stages;
     }
 
-    /** Returns the part of step 4 that replaces this server after another has taken step 3; empty if {@link #stages} has it. */
+    /** Returns the part of step 4 that replaces this server after another has taken step 3; empty if no other can take it. */
     public Optional<AdoptionStage> laterServer() {
-        if (config.isStandalone() || adoption.isMoved() || omitted.containsKey(Kind.VOTE)) {
+        if (config.isStandalone()
+                || adoption.isMoved()
+                || config.leadership().algorithm().isOverDatagrams()
+                || config.members().stream()
+                        .noneMatch(other -> other.isParticipant()
+                                && !other.sid().equals(config.self())
+                                && server.hasQuorumWithout(other.sid()))) {
             return Optional.empty();
         }
         return Optional.of(new AdoptionStage(Kind.ALL_SERVERS, server.replacement(), server.reversal()));
@@ -100,7 +106,8 @@ public final class MigrationStages {
     private AdoptionStage allServers() {
         List<AdoptionStep> steps = new ArrayList<>();
         steps.add(new AdoptionStep(
-                "On each other server, the leader last, run adopt and follow its section \"" + LATER_SERVER + "\".",
+                "On each other server, the leader last, run adopt and follow its section \"" + LATER_SERVER
+                        + "\" (\"steps\" in JSON).",
                 null));
         steps.add(new StandsSetting(adoption, config).remove());
         steps.addAll(server.restart());

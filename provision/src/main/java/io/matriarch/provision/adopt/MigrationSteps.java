@@ -8,6 +8,7 @@ import io.matriarch.provision.check.EnsembleCommandLines;
 import io.matriarch.provision.check.ServerHeap;
 import io.matriarch.provision.check.ShellVariable;
 import io.matriarch.server.config.ServerConfig;
+import io.matriarch.wire.ServerId;
 import io.matriarch.wire.text.ShellWords;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -125,13 +126,13 @@ public final class MigrationSteps {
                 command);
     }
 
-    /** Returns whether the other voters can be a quorum. */
-    boolean hasQuorumWithoutThisServer() {
+    /** Returns whether the voters other than {@code absent} can be a quorum. */
+    boolean hasQuorumWithout(ServerId absent) {
         Configuration members = Configuration.parse(config.configText());
         QuorumVerifier verifier = config.groups()
                 .<QuorumVerifier>map(groups -> new HierarchicalVerifier(members.participants(), groups))
                 .orElseGet(() -> new MajorityVerifier(members.participants()));
-        return verifier.isQuorum(sid -> !sid.equals(config.self()));
+        return verifier.isQuorum(sid -> !sid.equals(absent));
     }
 
     /** Without a quorum of the other servers, safe-to-stop could never succeed. */
@@ -140,7 +141,7 @@ public final class MigrationSteps {
             return List.of();
         }
         return List.of(
-                hasQuorumWithoutThisServer()
+                hasQuorumWithout(config.self())
                         ? new AdoptionStep(
                                 "Check that the ensemble keeps its quorum without this server.",
                                 commands.of("safe-to-stop " + config.self()))

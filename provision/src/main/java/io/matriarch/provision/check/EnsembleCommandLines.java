@@ -30,21 +30,18 @@ public final class EnsembleCommandLines {
     private final @Nullable String servers;
     private final @Nullable Context context;
     private final boolean usesTls;
-    private final boolean lacksAccess;
+    private final boolean cannotConnect;
+    private final boolean cannotReadAll;
 
     /**
      * Uses the options of the running command. If it has no client options, it uses the context next to {@code zooCfg}.
      *
      * @param isFileUsable false if {@code zooCfg} and its addresses exist only in a container
-     * @param needsCredentials whether an anonymous client cannot read all data
+     * @param check the source of what an anonymous client may do
      * @throws IllegalArgumentException if an option is invalid
      */
     public EnsembleCommandLines(
-            ServerConfig config,
-            Path zooCfg,
-            boolean isFileUsable,
-            boolean needsCredentials,
-            ConnectionSettings connection) {
+            ServerConfig config, Path zooCfg, boolean isFileUsable, ServerCheck check, ConnectionSettings connection) {
         this.config = config;
         this.zooCfg = zooCfg;
         this.isFileUsable = isFileUsable;
@@ -56,7 +53,8 @@ public final class EnsembleCommandLines {
         if (local != null) {
             clientOptions.addAll(List.of("--context", local.file().toString()));
         }
-        this.lacksAccess = clientOptions.isEmpty() && (usesTls || needsCredentials);
+        this.cannotConnect = clientOptions.isEmpty() && (usesTls || check.enforcesAuthentication());
+        this.cannotReadAll = cannotConnect || (clientOptions.isEmpty() && check.hidesZnodes());
     }
 
     private static @Nullable Context localContext(Path zooCfg) {
@@ -78,8 +76,12 @@ public final class EnsembleCommandLines {
         }
     }
 
-    /** Returns the command line for a subcommand of {@code ensemble} that uses only client ports. */
+    /** Returns the command line for a subcommand of {@code ensemble} that uses only client ports, and needs no permission. */
     public String of(String subcommand) {
+        return clientLine(subcommand) + contextIf(cannotConnect);
+    }
+
+    private String clientLine(String subcommand) {
         boolean isListed = !contextNamesServers() && !fileNamesServers();
         return line(subcommand, isListed, !isListed && !contextNamesServers());
     }
@@ -103,7 +105,7 @@ public final class EnsembleCommandLines {
         String address = host == null || port == 0 ? null : new HostPort(host, port).toString();
         return new SuggestedCommands(address, clientOptions, null).line(List.of("shell"))
                 + (address == null ? " --servers " + ShellVariable.SELF.word() : "")
-                + access() + " --wait " + WAIT_MINUTES + "m sync /";
+                + contextIf(cannotConnect) + " --wait " + WAIT_MINUTES + "m sync /";
     }
 
     /** Returns the name by which a client on this host reaches this server, and no other; null if it is unknown. */
@@ -125,8 +127,8 @@ public final class EnsembleCommandLines {
                         .orElse(null);
     }
 
-    private String access() {
-        return lacksAccess ? " --context " + ShellVariable.CONTEXT.word() : "";
+    private static String contextIf(boolean isNeeded) {
+        return isNeeded ? " --context " + ShellVariable.CONTEXT.word() : "";
     }
 
     /** Returns whether {@link #verify} takes the TLS or SASL settings for the quorum port from the server's files. */
@@ -143,9 +145,10 @@ public final class EnsembleCommandLines {
     public String verify(String options) {
         String subcommand = "verify " + options;
         // With --config, the addresses in the file replace those of the context.
-        return verifiesAsServer()
+        String line = verifiesAsServer()
                 ? line(subcommand, !fileNamesServers() || contextNamesServers(), true)
-                : of(subcommand);
+                : clientLine(subcommand);
+        return line + contextIf(cannotReadAll);
     }
 
     private boolean hasQuorumIdentity() {
@@ -160,8 +163,7 @@ public final class EnsembleCommandLines {
         String listed = isListed ? listedServers() : null;
         return new SuggestedCommands(listed, clientOptions, hasConfig ? zooCfg : null)
                         .line(List.of(("ensemble " + subcommand).split(" ", -1)))
-                + (isListed && listed == null ? " --servers " + ShellVariable.SERVERS.word() : "")
-                + access();
+                + (isListed && listed == null ? " --servers " + ShellVariable.SERVERS.word() : "");
     }
 
     private boolean contextNamesServers() {

@@ -27,6 +27,7 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -141,20 +142,26 @@ public record ServerCheck(
     public ServerCheck withCommands(Path zooCfg, boolean isFileUsable, ConnectionSettings connection) {
         return config.config()
                 .filter(valid -> !valid.isStandalone())
-                .map(valid -> new EnsembleCommandLines(valid, zooCfg, isFileUsable, needsCredentials(), connection))
-                .map(commands -> with(Restriction.DIFFERENT_DATA, LimitResult.unknown("run " + commands.verify())))
+                .map(valid -> new EnsembleCommandLines(valid, zooCfg, isFileUsable, this, connection).verify())
+                .map(command -> ShellVariable.usedIn(List.of(command)).stream()
+                        .map(variable -> " (" + variable + " is " + variable.meaning + ")")
+                        .collect(Collectors.joining("", "run " + command, "")))
+                .map(advice -> with(Restriction.DIFFERENT_DATA, LimitResult.unknown(advice)))
                 .orElse(this);
     }
 
-    /** Returns whether an anonymous client could not connect, or could not read all znodes. */
-    public boolean needsCredentials() {
-        return isEnabled("sessionRequireClientSASLAuth")
-                || isEnabled("enforce.auth.enabled")
-                || (data.hasUnreadableZnodes() && !isEnabled("skipACL"));
+    /** Returns whether an anonymous client could not connect. */
+    boolean enforcesAuthentication() {
+        return isEnabled("sessionRequireClientSASLAuth") || isEnabled("enforce.auth.enabled");
+    }
+
+    /** Returns whether an anonymous client could not read all znodes. */
+    boolean hidesZnodes() {
+        return data.hasUnreadableZnodes() && !isEnabled("skipACL");
     }
 
     private boolean isEnabled(String key) {
-        return settings(Effect.USED).stream()
+        return Stream.concat(settings(Effect.USED).stream(), settings(Effect.DOUBTFUL).stream())
                 .anyMatch(line ->
                         line.key().endsWith(key) && String.valueOf(line.value()).matches("(?i)true|yes"));
     }

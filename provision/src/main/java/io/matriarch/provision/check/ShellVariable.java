@@ -1,5 +1,8 @@
 package io.matriarch.provision.check;
 
+import java.util.List;
+import java.util.stream.Stream;
+
 /** A value in a printed command that only the operator knows. The shell does not run the command while the variable is unset. */
 public enum ShellVariable {
     SERVERS("the client addresses of all servers, separated by commas"),
@@ -12,6 +15,13 @@ public enum ShellVariable {
 
     ShellVariable(String meaning) {
         this.meaning = meaning;
+    }
+
+    /** Returns the variables that occur in {@code commands}. */
+    public static List<ShellVariable> usedIn(List<String> commands) {
+        return Stream.of(values())
+                .filter(variable -> commands.stream().anyMatch(command -> command.contains(variable.word())))
+                .toList();
     }
 
     /** Returns the shell word that expands to the value. */
