@@ -214,6 +214,8 @@ class MigrationStagesTest {
         assertThat(String.join("\n", check.findings(Status.UNKNOWN)))
                 .contains(ShellVariable.CONTEXT.word(), ShellVariable.CONTEXT.meaning)
                 .contains(ShellVariable.SERVERS.word(), ShellVariable.SERVERS.meaning);
+        assertThat(check.findings(Status.UNKNOWN))
+                .anyMatch(finding -> finding.endsWith(ShellVariable.CONTEXT.word() + " [different-data]"));
     }
 
     private void storeUnreadableZnode() throws IOException {

@@ -27,7 +27,6 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -143,11 +142,15 @@ public record ServerCheck(
         return config.config()
                 .filter(valid -> !valid.isStandalone())
                 .map(valid -> new EnsembleCommandLines(valid, zooCfg, isFileUsable, this, connection).verify())
-                .map(command -> ShellVariable.usedIn(List.of(command)).stream()
-                        .map(variable -> " (" + variable + " is " + variable.meaning + ")")
-                        .collect(Collectors.joining("", "run " + command, "")))
-                .map(advice -> with(Restriction.DIFFERENT_DATA, LimitResult.unknown(advice)))
+                .map(command -> with(Restriction.DIFFERENT_DATA, adviceToRun(command)))
                 .orElse(this);
+    }
+
+    /** The command is a detail of its own, so that it can be pasted. The meanings of its variables follow it. */
+    private static LimitResult adviceToRun(String command) {
+        List<String> details = new ArrayList<>(List.of("run " + command));
+        ShellVariable.usedIn(List.of(command)).forEach(variable -> details.add(variable + " is " + variable.meaning));
+        return new LimitResult(Status.UNKNOWN, List.copyOf(details), null, null);
     }
 
     /** Returns whether an anonymous client could not connect. */
