@@ -78,7 +78,8 @@ public final class RollingRestart {
                 : finish(
                         Outcome.UNKNOWN,
                         "each restart command succeeded and all servers are serving, but the restart of the servers "
-                                + unconfirmed + " is not confirmed, because they opened no session");
+                                + unconfirmed
+                                + " is not confirmed, because they opened no session or were not read before it");
     }
 
     private Outcome finish(Outcome outcome, String text) {
@@ -216,9 +217,10 @@ public final class RollingRestart {
         PeerAnswer then = before.standing();
         if (now != null && then != null) {
             return Outcome.of(now.startedMicros() != then.startedMicros());
-        } else if (before.failure() != null
-                || !before.isServing()
-                || !before.version().equals(server.version())) {
+        } else if (!before.isServing()) {
+            // Only a refused connection shows that the process was gone.
+            return before.failure() != null && !before.isUnreadable() ? Outcome.DONE : Outcome.UNKNOWN;
+        } else if (!before.version().equals(server.version())) {
             return Outcome.DONE;
         }
         long earlier = before.view().sessionId();

@@ -7,6 +7,7 @@ import static io.matriarch.admin.discovery.Reports.following;
 import static io.matriarch.admin.discovery.Reports.leading;
 import static io.matriarch.admin.discovery.Reports.observing;
 import static io.matriarch.admin.discovery.Reports.synchronizing;
+import static io.matriarch.admin.discovery.Reports.unreadable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -205,6 +206,18 @@ class RollingRestartTest {
 
         assertThat(new RollingRestart(script, new PrintWriter(out)::println).run(new RestartPlan(List.of(1L))))
                 .isEqualTo(outcome);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, DONE", "false, UNKNOWN"})
+    void serverThatRespondsAgain_isConfirmedOnlyIfItWasDown(boolean wasDown, Outcome outcome) throws Exception {
+        Script script = new Script(
+                ensemble(wasDown ? down(1) : unreadable(1), following(2, ZXID), leading(3, ZXID)),
+                ensemble(following(1, ZXID), following(2, ZXID), leading(3, ZXID)));
+
+        assertThat(new RollingRestart(script, new PrintWriter(out)::println).run(new RestartPlan(List.of(1L))))
+                .isEqualTo(outcome);
+        assertThat(script.restarted).containsExactly(1L);
     }
 
     private static EnsembleReport withFirstSession(long id) {
