@@ -216,8 +216,10 @@ public final class EnsembleDiscovery {
         for (int i = 0; i < servers.size(); i++) {
             ServerReport server = servers.get(i);
             if (server.isStandalone()) {
-                servers.subList(i + 1, servers.size())
-                        .removeIf(other -> other.isStandalone() && isOneServer(server.address(), other.address()));
+                List<ServerReport> later = servers.subList(i + 1, servers.size());
+                later.replaceAll(other -> other.isStandalone() ? testPair(server, other) : other);
+                later.removeIf(other -> standalonePairs.getOrDefault(List.of(server.address(), other.address()), false)
+                        && other.isStandalone());
             }
         }
         List<ServerReport> standalone =
@@ -227,16 +229,18 @@ public final class EnsembleDiscovery {
                 && standalone.stream().anyMatch(server -> sharesName(server, other)));
     }
 
-    private boolean isOneServer(Address one, Address other) {
-        List<Address> pair = List.of(one, other);
+    /** Fills in {@link #standalonePairs}. Returns {@code other}, as unreadable if the test failed. The next query then repeats it. */
+    private ServerReport testPair(ServerReport one, ServerReport other) {
+        List<Address> pair = List.of(one.address(), other.address());
         try {
             if (!standalonePairs.containsKey(pair)) {
-                standalonePairs.put(pair, query.isOneStandaloneServer(one, other));
+                standalonePairs.put(pair, query.isOneStandaloneServer(one.address(), other.address()));
             }
+            return other;
         } catch (IOException | CannotVerifyException e) {
-            // Both addresses are reported, and the next query tests them again.
+            String reason = "cannot check whether it is the same server as " + one.address() + ": " + e.getMessage();
+            return ServerReport.unreachable(other.address(), other.sid(), QueryFailure.unreadable(reason));
         }
-        return standalonePairs.getOrDefault(pair, false);
     }
 
     private static boolean sharesName(ServerReport one, ServerReport other) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.Network;
 import io.matriarch.admin.report.Outcome;
+import io.matriarch.admin.status.EnsembleWarnings;
 import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.junit.VerifyTier;
 import java.nio.file.Files;
@@ -72,6 +73,18 @@ class ScriptedWordsTest {
                 new EnsembleDiscovery(network, Map.of(address, 1L), EnsembleMembers.readConfiguration(file)).report();
         assertThat(report.voterCount()).isEqualTo(2);
         assertThat(report.unasked()).containsExactly(2L, 3L);
+    }
+
+    @Test
+    void standaloneServersThatOpenNoSession_mayBeOneServer() {
+        Address other = new Address("127.0.0.1", FreePorts.next());
+        Network network = scripted(Map.of("srvr", "Zookeeper version: 3.9.5\nMode: standalone\nZxid: 0x7\n"));
+
+        EnsembleReport report = EnsembleReport.of(network, Map.of(address, 1L, other, 1L));
+
+        assertThat(EnsembleWarnings.outcome(report)).isEqualTo(Outcome.UNKNOWN);
+        assertThat(report.whyNotOneEnsemble()).isNull();
+        assertThat(report.describeFailures()).contains(address.toString(), other.toString());
     }
 
     private static Network scripted(Map<String, String> responses) {
