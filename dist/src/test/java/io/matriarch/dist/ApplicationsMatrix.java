@@ -66,7 +66,13 @@ class ApplicationsMatrix extends LocalDeployment {
     @Test
     void rolesGrantsAndShares_areEnforced_andSurviveOldCopiesAndRestores() throws Exception {
         followPrintedSteps("127.0.0.1");
-        run("matriarch app add reports && matriarch app add ann --role admin && matriarch app add eye --role monitor");
+        run("matriarch app add reports && matriarch app add eye --role monitor");
+        assertThat(run("matriarch app add ann --role admin")).contains("ensemble verify with ensemble/admin");
+        assertThat(unknown("matriarch ensemble verify --context ensemble/apps/ann"))
+                .contains("no certificate for the quorum port");
+        run("printf '%s\\n' sslQuorum=true ssl.quorum.keyStore.location=../../backup/quorum.pem"
+                + " ssl.quorum.trustStore.location=ca.pem >> ensemble/apps/ann/context.properties");
+        assertThat(run("matriarch ensemble verify --context ensemble/apps/ann")).contains("equal at zxid");
         run(as("billing", "create /billing/open secret world:anyone:cdrwa"));
         assertThat(run(as("ann", "get /billing/open"))).contains("secret");
         assertThat(refused(as("eye", "get /billing/open"))).contains("permission");

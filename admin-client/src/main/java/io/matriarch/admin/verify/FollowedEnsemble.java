@@ -25,6 +25,9 @@ public final class FollowedEnsemble implements LeaderSearch.Source {
     private final Network network;
     private final boolean isNamed;
 
+    /** Whether a context has TLS for client ports only. That is no error by itself, because the quorum ports may use plaintext. */
+    private final boolean lacksQuorumCertificate;
+
     /** The client addresses that the user gave, with the changes of later reconfigurations. */
     private final Set<Address> listed = new LinkedHashSet<>();
 
@@ -51,6 +54,22 @@ public final class FollowedEnsemble implements LeaderSearch.Source {
         listed.addAll(isNamed ? named : found.clientAddresses().values());
         clientAddresses = isNamed ? EnsembleDiscovery.withServingMembers(network, named) : List.copyOf(listed);
         unusedTarget = new Target(found, QuorumConnector.of(settings, network));
+        lacksQuorumCertificate = network.access().isSecure()
+                && settings != null
+                && settings.values() != null
+                && settings.tls().isEmpty();
+    }
+
+    /** Returns the failure of the first join, preceded by the missing certificate if that can be its cause. */
+    CannotVerifyException explainJoinFailure(CannotVerifyException failure) {
+        if (!lacksQuorumCertificate) {
+            return failure;
+        }
+        return new CannotVerifyException("this context uses TLS, but has no certificate for the quorum port."
+                + " If the servers use TLS between them, add sslQuorum=true, ssl.quorum.keyStore.location and"
+                + " ssl.quorum.trustStore.location to it. On an ensemble from 'init', the files are quorum.pem and"
+                + " ca.pem in ensemble/backup; or use --context ensemble/admin.\nWithout a certificate: "
+                + failure.getMessage());
     }
 
     private static EnsembleMembers members(@Nullable Path config, List<Address> servers, Network network)

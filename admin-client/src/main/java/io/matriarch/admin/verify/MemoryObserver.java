@@ -67,7 +67,7 @@ public final class MemoryObserver implements Closeable {
             connect();
         } catch (CannotVerifyException e) {
             if (!ensemble.isMember(ownId)) {
-                throw e;
+                throw ensemble.explainJoinFailure(e);
             }
             join(id); // The leader knows more members than the configuration file.
         }

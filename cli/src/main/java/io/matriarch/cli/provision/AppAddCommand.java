@@ -151,7 +151,7 @@ final class AppAddCommand extends DirectoryCommand.Only {
         }
         if (app.role() == Kind.ADMIN && blueprint.tls()) {
             print("\nThis context has no certificate for the quorum port, because that could not be revoked. Run backup"
-                    + " and ensemble verify with " + directory.backup() + ".");
+                    + " with " + directory.backup() + ", and ensemble verify with " + directory.admin() + ".");
         }
         if (app.role() == Kind.ADMIN && !blueprint.enables("audit.enable")) {
             print("\nTo log each change with its author's name, set audit.enable=true on the servers.");

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.matriarch.cli.backup.BackupCommand;
 import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.harness.proxy.ClientProxy;
+import io.matriarch.harness.tls.Extension;
+import io.matriarch.harness.tls.TestIdentity;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.MatriarchServer;
 import io.matriarch.server.config.ConfigCheck;
@@ -200,6 +202,45 @@ class VerifySecuredEnsembleTest {
     }
 
     @Test
+    void contextWithTlsForClientsOnly_needsAQuorumCertificate(@TempDir Path own) throws Exception {
+        TestIdentity identity = TestIdentity.selfSigned("test", Extension.alternativeNames("ip:127.0.0.1"));
+        String stores = "ssl.quorum.keyStore.location=" + Files.writeString(own.resolve("key.pem"), identity.pem())
+                + "\nssl.quorum.trustStore.location="
+                + Files.writeString(own.resolve("ca.pem"), identity.certificatePem()) + "\n";
+        String clientStores = stores.replace("ssl.quorum.", "ssl.");
+        int[] ports = freePorts(3);
+        Files.writeString(own.resolve("myid"), "1\n");
+        Path zooCfg = Files.writeString(
+                own.resolve("zoo.cfg"), stores + clientStores + """
+                        sslQuorum=true
+                        standaloneEnabled=false
+                        initLimit=10
+                        syncLimit=5
+                        admin.enableServer=false
+                        server.1=127.0.0.1:%d:%d
+                        secureClientPortAddress=127.0.0.1
+                        secureClientPort=%d
+                        dataDir=%s
+                        """.formatted(ports[0], ports[1], ports[2], own));
+        String client = "matriarch.servers=127.0.0.1:" + ports[2] + "\nzookeeper.client.secure=true\n"
+                + stores.replace("ssl.quorum.", "zookeeper.ssl.");
+        Path context = own.resolve("context");
+        try (MatriarchServer server =
+                MatriarchServer.start(ConfigCheck.of(zooCfg).config().orElseThrow())) {
+            assertThat(server.awaitServing(Duration.ofSeconds(60))).isTrue();
+
+            assertThat(verify("--context", Files.writeString(context, client)))
+                    .as("%s", out)
+                    .isEqualTo(2);
+            assertThat(out.toString())
+                    .contains("no certificate for the quorum port", "ssl.quorum.keyStore.location", "ensemble/admin");
+            assertThat(verify("--context", Files.writeString(context, client + "sslQuorum=true\n" + stores)))
+                    .as("%s", out)
+                    .isZero();
+        }
+    }
+
+    @Test
     void leaderWithAnUntrustedCertificate_isRejected() throws IOException {
         assertThat(verify(settings + untrusted.settings())).as(out.toString()).isEqualTo(2);
         assertThat(out.toString()).contains("CN=test", "trust store " + untrusted.file());
@@ -228,10 +269,13 @@ class VerifySecuredEnsembleTest {
 
     /** Runs with a configuration that has neither a dataDir nor a myid, as on an operator's machine. */
     private int verify(String text) throws IOException {
-        Path zooCfg = Files.writeString(directory.resolve("tool.cfg"), text + "\n");
+        return verify("--config", Files.writeString(directory.resolve("tool.cfg"), text + "\n"));
+    }
+
+    private int verify(String option, Path file) {
         return new CommandLine(new VerifyCommand())
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(out, true))
-                .execute("--config", zooCfg.toString(), "--full");
+                .execute(option, file.toString(), "--full");
     }
 }
