@@ -112,6 +112,11 @@ final class Reasons {
             return "No decision was reached.";
         }
         TraceEvent.LeaderDecided decision = (TraceEvent.LeaderDecided) decided.event();
+        long winner = decision.vote().leader().value();
+        if (election.participant(winner) == null && !election.isJoinOnly()) {
+            // Each server waits on its own, so a follower's decision does not show how long the winner waited.
+            return "Unknown: no journal of server " + winner + " covers this election.";
+        }
         TimedEvent quorum = election.quorum();
         String waited = quorum == null ? "" : Instants.span(decided.micros() - quorum.micros());
         return switch (decision.rule()) {

@@ -98,6 +98,22 @@ class ElectionsTest {
     }
 
     @Test
+    void waitOfAWinnerWithoutJournal_isUnknown() {
+        Diary follower = one().starts(0)
+                .looks(1, 1, 7)
+                .follows(3, 2, DecisionRule.ALL_HEARD)
+                .serves(5, 2);
+
+        assertThat(new Reasons(in(follower).get(0)).waitSentence())
+                .startsWith("Unknown")
+                .contains("server 2");
+        assertThat(new Reasons(in(follower, two().starts(0).looks(1, 1, 7).leads(4, 2))
+                                .get(0))
+                        .waitSentence())
+                .startsWith("None");
+    }
+
+    @Test
     void skewedClocks_areAlignedByExchangedVotes() {
         List<Election> elections = in(
                 one().starts(0)
