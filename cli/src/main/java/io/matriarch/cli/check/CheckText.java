@@ -161,6 +161,7 @@ public final class CheckText {
                     beside(restriction.id(), CheckJson.nameOf(status) + "; run");
                     ShellLines.of(result.details().get(0).substring("run ".length()), COMMAND_COLUMNS)
                             .forEach(line -> out.println("      " + line));
+                    result.details().stream().skip(1).forEach(meaning -> beside("", meaning));
                 } else {
                     beside(restriction.id(), CheckJson.nameOf(status) + "; " + String.join("; ", result.details()));
                 }

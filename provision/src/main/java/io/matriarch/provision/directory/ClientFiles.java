@@ -67,7 +67,7 @@ final class ClientFiles {
         String comment = switch (app.role()) {
             case APP -> "The application " + app.name() + ", for elect, sidecar, leader and shell.";
             case ADMIN ->
-                "The administrator " + app.name() + ". For backup and ensemble verify, use the backup's context.";
+                "The administrator " + app.name() + ". Use ensemble/backup for backup, and ensemble/admin to verify.";
             case MONITOR -> "The monitor " + app.name() + ", which sees metrics and connections, but no data.";
         };
         writeContext(
