@@ -86,7 +86,7 @@ public final class ServerHistory implements Closeable {
         }
         if (offers.isEmpty()) {
             throw new ArchiveException("Cannot read the history from a server:" + reasons + OTHER_SOURCE);
-        } else if (!ports.missed().isEmpty()) {
+        } else if (!reasons.isEmpty()) {
             throw new ArchiveException(
                     "Cannot read the history from the leader, and another server may lack the latest changes:" + reasons
                             + "\nRun the command again. To use another server's history, list only that server in --servers.");

@@ -43,6 +43,16 @@ class ServerHistoryTest {
         download(follower, closing, server("leader"));
     }
 
+    @Test
+    void follower_doesNotStandInForAServerWhoseAdminPortFails() throws IOException {
+        Address failing = listen(
+                "{\"adminUrl\":\"http://" + listen("HTTP/1.1 500 Error\r\nContent-Length: 0\r\n\r\n") + "/commands\"}");
+
+        assertThatThrownBy(() -> download(server("follower"), failing))
+                .isInstanceOf(ArchiveException.class)
+                .hasMessageContainingAll("leader", "500");
+    }
+
     private static void download(Address... servers) throws IOException {
         ServerHistory.download(List.of(servers), List.of(), ClientAccess.plain(), Progress.NONE)
                 .close();
