@@ -87,9 +87,10 @@ public final class RollingRestart {
         return outcome;
     }
 
-    /** Restarts one server when that is safe. Returns false unless it was restarted and has rejoined. */
+    /** Restarts one server when that is safe, with a command whose success proves a restart. Returns whether the server has rejoined. */
     public boolean restart(long sid) throws IOException, InterruptedException {
-        return attempt(sid) == Outcome.DONE;
+        Outcome outcome = attempt(sid);
+        return outcome == Outcome.DONE || outcome == Outcome.UNKNOWN;
     }
 
     /** Partly done means that the command has run, and unknown that the server is serving but may be the same process. */

@@ -220,6 +220,16 @@ class RollingRestartTest {
         assertThat(script.restarted).containsExactly(1L);
     }
 
+    @Test
+    void provenRestart_needsNoReportFromBeforeIt() throws Exception {
+        Script script = new Script(
+                ensemble(unreadable(1), following(2, ZXID), leading(3, ZXID)),
+                ensemble(following(1, ZXID), following(2, ZXID), leading(3, ZXID)));
+
+        assertThat(new RollingRestart(script, new PrintWriter(out)::println).restart(1))
+                .isTrue();
+    }
+
     private static EnsembleReport withFirstSession(long id) {
         return ensemble(
                 zooKeeperServer(1, PeerState.FOLLOWING).withView(new OwnView(EnsembleId.NONE, null, id)),
