@@ -15,6 +15,7 @@ import io.matriarch.wire.Id;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -58,6 +59,8 @@ final class PolicyDraft {
     private List<String> settledLines;
 
     private long settledRevision;
+
+    private boolean isEditedByHand;
 
     /** @param text the znode's data, or null if there is no znode */
     PolicyDraft(@Nullable String text, boolean isTls) {
@@ -139,6 +142,19 @@ final class PolicyDraft {
                 .filter(rule ->
                         rule instanceof Revocation || (rule instanceof Owner owner && !roots.contains(owner.path())))
                 .forEach(this::add);
+    }
+
+    /**
+     * Compares the live policy with the one that the directory saw at {@code recordedRevision}. An older policy gets the lost protection
+     * back. A hand edit gets a new revision, so that a restore from before it is recognized as older.
+     */
+    void recall(IsolationPolicy recorded, long recordedRevision) {
+        if (storedRevision < recordedRevision) {
+            protect(recorded.rules(), recordedRevision);
+        } else if (storedRevision == recordedRevision) {
+            isEditedByHand =
+                    !recorded.rules().isEmpty() && !Set.copyOf(recorded.rules()).equals(Set.copyOf(policy().rules()));
+        }
     }
 
     IsolationPolicy policy() {
@@ -305,7 +321,9 @@ final class PolicyDraft {
         if (settledRevision == UNKNOWN) {
             return nowMillis;
         }
-        return lines.equals(settledLines) ? settledRevision : Math.max(nowMillis, settledRevision + 1);
+        return lines.equals(settledLines) && !isEditedByHand
+                ? settledRevision
+                : Math.max(nowMillis, settledRevision + 1);
     }
 
     /** Returns the znode's data. */

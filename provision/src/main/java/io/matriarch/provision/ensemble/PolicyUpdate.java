@@ -141,6 +141,7 @@ final class PolicyUpdate {
                 draft.add(new Revocation(own.issuedSeconds(), own.identity()));
             }
         }
+        draft.recall(directory.lastPolicy(), inventory.policyRevision());
         draft.restore(inventory.apps(), inventory.policyRevision());
         change.apply(this);
         long revision = draft.revision(System.currentTimeMillis());

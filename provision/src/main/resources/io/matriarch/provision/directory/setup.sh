@@ -147,7 +147,8 @@ pause_server() { if has_systemd; then systemctl stop matriarch.service; else sto
 move_aside() {
     aside=removed.$(date +%Y%m%dT%H%M%S)
     as_server mkdir -p "$1/$aside"
-    log_data=$(log_directory)
+    log_data=$log_dir
+    [ ! -r "$home/bin/zkEnv.sh" ] || log_data=$(log_directory)
     if [ -n "$log_data" ] && [ -d "$log_data/version-2" ]; then
         as_server mkdir -p "$log_data/$aside"
         as_server mv "$log_data/version-2" "$log_data/$aside/"

@@ -45,6 +45,22 @@ class PolicyDraftTest {
     }
 
     @Test
+    void handWrittenRevocation_returnsAfterARestore_butNotAfterItsRemovalByHand() {
+        String byHand = "revoked all x509:CN=contractor";
+        PolicyDraft seen = new PolicyDraft("# revision 5\n" + BILLING + "\n" + byHand, true);
+        seen.recall(IsolationPolicy.parse(Bytes.utf8(BILLING)), RECORDED);
+        long revision = seen.revision(NOW);
+
+        PolicyDraft restored = new PolicyDraft("# revision 5\n" + BILLING, true);
+        restored.recall(seen.policy(), revision);
+        assertThat(lines(restored)).contains(byHand);
+
+        PolicyDraft edited = new PolicyDraft("# revision " + revision + "\n" + BILLING, true);
+        edited.recall(seen.policy(), revision);
+        assertThat(lines(edited)).doesNotContain(byHand);
+    }
+
+    @Test
     void oldDirectory_addsOnlyProtection() {
         for (String marker : List.of("# revision 5\n", "# revision 6\n", "")) {
             assertThat(lines(restored(marker + "# mine\n" + BILLING + "\nunknown rule")))
