@@ -191,14 +191,15 @@ class PrivateCopyTest {
         shell(as(BILLING), "export", "/billing", file).succeeded();
         shell(as(BILLING), "import", file).succeeded();
 
-        try (MatriarchServer staging = Restores.server(directory.resolve("staging"), "matriarch.isolation=true");
-                ZooKeeper other = superuser(address(staging))) {
-            put(other, IsolationPolicy.PATH, "administrator " + identity(ANN));
+        String production = address(server);
+        MatriarchServer staging = Restores.server(directory.resolve("staging"), "matriarch.isolation=true");
+        stop();
+        server = staging;
+        client = superuser(address(server));
+        put(client, IsolationPolicy.PATH, "administrator " + identity(ANN));
 
-            shell("--servers", address(staging), auth(directory, BILLING), "import", file)
-                    .failedWith("/billing", "private", address(server));
-            assertThat(other.exists("/billing", false)).isNull();
-        }
+        shell(as(BILLING), "import", file).failedWith("/billing", "private", production);
+        assertThat(client.exists("/billing", false)).isNull();
     }
 
     @Test

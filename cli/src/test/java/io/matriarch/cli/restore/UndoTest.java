@@ -460,10 +460,8 @@ class UndoTest {
         Path file = directory.resolve("export.json");
         shell("--servers", address(server), "export", "/app", file).succeeded();
 
-        assertThat(shell("--servers", address(server), "import", file, "/copy")
-                        .succeeded()
-                        .text())
-                .contains("-s advances");
+        shell("--servers", address(server), "import", file, "/copy").failedWith("-s advances", "-S");
+        shell("--servers", address(server), "import", "-S", file, "/copy").succeeded();
         assertThat(app.exists("/copy", false).getCversion()).isEqualTo(2);
         shell("--servers", address(server), "import", "-s", file, "/copy").succeeded();
         assertThat(offer("/copy", "")).isEqualTo("/copy/item-0000010501");
