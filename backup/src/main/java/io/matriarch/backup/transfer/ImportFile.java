@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.proto.CreateTTLRequest;
 import org.apache.zookeeper.proto.SetDataRequest;
@@ -26,6 +27,12 @@ import org.jspecify.annotations.Nullable;
 
 /** A validated subtree file, moved to the target path. */
 final class ImportFile {
+    /**
+     * The end of a sequential name. The file has no counters, so the padding with zeros distinguishes it from a timestamp or an ID. After
+     * a further digit, as in 20270108221700, one zero is not enough.
+     */
+    private static final Pattern SEQUENTIAL = Pattern.compile("(?:\\D0\\d{9}|0{5}\\d{5})$");
+
     private final String root;
     private final String target;
     private final @Nullable Privacy privacy;
@@ -92,11 +99,9 @@ final class ImportFile {
                                 znode.mode(),
                                 znode.ttlMillis(),
                                 0));
-        // The file has no counters. A number beyond any counter is a timestamp or an id.
-        long number = ZnodePaths.sequenceOf(path);
         SparseTree.Node parent = tree.at(ZnodePath.parentOrRoot(path));
-        if (number < Integer.MAX_VALUE && parent.role() == SourceZnode.Role.RESTORED) {
-            parent.raiseSequence(number + 1);
+        if (SEQUENTIAL.matcher(path).find() && parent.role() == SourceZnode.Role.RESTORED) {
+            parent.raiseSequence(ZnodePaths.sequenceOf(path) + 1);
         }
     }
 

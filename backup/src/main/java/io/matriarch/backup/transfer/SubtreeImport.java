@@ -76,7 +76,7 @@ public final class SubtreeImport {
                 + plan.counters.get(0).path() + ", so a sequential create can"
                 + " collide with one. -s advances them in " + plan.counterSteps()
                 + " steps, each of which adds about 200 bytes to the servers' logs."
-                + " If the numbers are timestamps or IDs, -S leaves the counters unchanged.\n";
+                + " If the numbers are IDs, -S leaves the counters unchanged.\n";
         plan.counters.clear();
         return remark;
     }

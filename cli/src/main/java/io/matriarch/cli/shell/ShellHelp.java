@@ -46,7 +46,7 @@ final class ShellHelp {
               marker ip:0.0.0.0/32. Both are removed at the end, or by the next import or restore.
               Sequence counters advance past the imported names if that takes at most 10,000 steps.
               Otherwise the import creates the znodes and exits with 1. -s removes that limit.
-              -S advances no counter. Use it if the numbers are timestamps or IDs.
+              -S advances no counter. Use it if the numbers are IDs.
               Data beyond 8 MB is kept in a private temporary file.
 
               The file has one znode on each line, with parents before their children:

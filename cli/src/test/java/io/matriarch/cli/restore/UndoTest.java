@@ -454,6 +454,18 @@ class UndoTest {
     }
 
     @Test
+    void anImportTakesNoTimestampForASequenceNumber() throws Exception {
+        for (String name : List.of("run-1736374800", "e-1730000123456", "b-20270108221700", "shard70000000004")) {
+            put(app, "/app/" + name, "");
+        }
+        Path file = directory.resolve("export.json");
+        shell("--servers", address(server), "export", "/app", file).succeeded();
+
+        shell("--servers", address(server), "import", file, "/copy").succeeded();
+        assertThat(offer("/copy", "")).isBetween("/copy/item-0000000005", "/copy/item-0000000009");
+    }
+
+    @Test
     void anImportAdvancesCostlyCountersOnlyOnRequest() throws Exception {
         put(app, "/app/item-0000000003", "");
         put(app, "/app/item-0000010500", "");
