@@ -1,10 +1,9 @@
 package io.matriarch.backup.restore;
 
-import io.matriarch.admin.connection.Address;
-import io.matriarch.admin.connection.FourLetterWord;
 import io.matriarch.backup.archive.Archive;
 import io.matriarch.backup.archive.ArchiveException;
 import io.matriarch.backup.archive.Moment;
+import io.matriarch.backup.subtree.EnsembleIdQuery;
 import io.matriarch.backup.subtree.LiveZnode;
 import io.matriarch.backup.subtree.ZnodePaths;
 import io.matriarch.core.tree.DataTree;
@@ -19,8 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.apache.zookeeper.data.Stat;
 
 /**
@@ -38,11 +35,7 @@ enum Kinship {
     /** The ensemble IDs differ. A copy has the same znodes as its source, so nothing else counts then. */
     OTHER_ID;
 
-    private static final int HEX = 16;
     private static final long MAX_ELECTIONS = 100_000;
-
-    /** Matches the JSON of a member and the text of a standalone server. */
-    private static final Pattern ID = Pattern.compile("ensembleId\"?: ?\"?([0-9a-f]{16})");
 
     /** Allows for the clocks of different leaders. */
     private static final long CLOCK_SKEW_MILLIS = 60_000;
@@ -132,23 +125,10 @@ enum Kinship {
     }
 
     private static EnsembleId idOf(LiveEnsemble live, Consumer<String> warnings) {
-        boolean isDenied = false;
-        for (Address server : live.quickNetwork().serversAt(live.servers())) {
-            try {
-                Matcher id = ID.matcher(FourLetterWord.send(live.quickNetwork(), server, "peer"));
-                if (id.find()) {
-                    return new EnsembleId(Long.parseUnsignedLong(id.group(1), HEX));
-                }
-            } catch (FourLetterWord.NotAllowedException e) {
-                isDenied = true;
-            } catch (IOException e) {
-                // The server is down.
-            }
-        }
-        if (isDenied) {
-            warnings.accept("The ensemble IDs cannot be compared: " + live
-                    + " runs ZooKeeper, or 'peer' is not in its 4lw.commands.whitelist.");
-        }
-        return EnsembleId.NONE;
+        return EnsembleIdQuery.send(
+                live.quickNetwork(),
+                live.servers(),
+                () -> warnings.accept("The ensemble IDs cannot be compared: " + live
+                        + " runs ZooKeeper, or 'peer' is not in its 4lw.commands.whitelist."));
     }
 }

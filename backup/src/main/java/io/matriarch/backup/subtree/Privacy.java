@@ -7,7 +7,6 @@ import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Id;
 import io.matriarch.wire.Permission;
 import io.matriarch.wire.ZnodePath;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -20,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param root the absolute path of the source, including any chroot
  * @param policy null if applications were isolated, but the reader of the source was not allowed to see the policy
- * @param servers the addresses through which an export read the source, separated by commas; empty for other sources
+ * @param origin identifies the ensemble of an export; empty for other sources
  */
-public record Privacy(String root, @Nullable IsolationPolicy policy, String servers) {
+public record Privacy(String root, @Nullable IsolationPolicy policy, String origin) {
     public Privacy(String root, @Nullable IsolationPolicy policy) {
         this(root, policy, "");
     }
@@ -58,16 +57,16 @@ public record Privacy(String root, @Nullable IsolationPolicy policy, String serv
                         .asUtf8();
     }
 
-    static Privacy parse(String root, @Nullable String rules, String servers) {
-        return new Privacy(root, rules == null ? null : IsolationPolicy.parse(Bytes.utf8(rules)), servers);
+    static Privacy parse(String root, @Nullable String rules, String origin) {
+        return new Privacy(root, rules == null ? null : IsolationPolicy.parse(Bytes.utf8(rules)), origin);
     }
 
-    /** Refuses a copy through {@code addresses}, unless one of them served the source. The source's rules say nothing of other servers. */
-    public void requireSameEnsemble(String addresses, String remedy) throws SubtreeException {
-        if (Collections.disjoint(List.of(servers.split(",", -1)), List.of(addresses.split(",", -1)))) {
+    /** Refuses a copy in any ensemble but the source's, because the source's rules say nothing of another one. */
+    public void requireOrigin(String live, String remedy) throws SubtreeException {
+        if (!origin.equals(live)) {
             throw refusal(
-                    root + " may be private at " + servers
-                            + ", and only an administrator can see who would read its copy at " + addresses,
+                    root + " may be private in " + origin
+                            + ", and only an administrator can see who would read its copy in " + live,
                     remedy);
         }
     }

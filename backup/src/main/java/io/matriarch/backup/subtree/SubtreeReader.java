@@ -81,7 +81,7 @@ public final class SubtreeReader implements Closeable {
     private String root = "";
     private String absoluteRoot = "";
     private @Nullable String isolation;
-    private String servers = "";
+    private String origin = "";
     private int znodeLine = 1;
     private boolean isAtEnd;
 
@@ -127,7 +127,7 @@ public final class SubtreeReader implements Closeable {
 
     /** Returns the protection that the file records; null if it records none. */
     public @Nullable Privacy privacy() {
-        return absoluteRoot.isEmpty() ? null : Privacy.parse(absoluteRoot, isolation, servers);
+        return absoluteRoot.isEmpty() ? null : Privacy.parse(absoluteRoot, isolation, origin);
     }
 
     /** Returns the next znode, or null after the last one if the rest of the file is valid. */
@@ -170,7 +170,7 @@ public final class SubtreeReader implements Closeable {
                 root = ahead.root;
                 absoluteRoot = ahead.absoluteRoot;
                 isolation = ahead.isolation;
-                servers = ahead.servers;
+                origin = ahead.origin;
             }
         }
     }
@@ -193,7 +193,7 @@ public final class SubtreeReader implements Closeable {
                 case "root" -> root = path(field);
                 case "absoluteRoot" -> absoluteRoot = path(field);
                 case "isolation" -> isolation = json.nextToken() == JsonToken.VALUE_NULL ? null : currentString(field);
-                case "servers" -> servers = string(field);
+                case "origin" -> origin = string(field);
                 default -> throw invalid("unknown field \"" + field + "\": " + EXPECTED);
             }
         }

@@ -57,7 +57,7 @@ public final class SubtreeWriter implements Closeable {
             if (privacy != null) {
                 json.writeStringProperty("absoluteRoot", privacy.root());
                 json.writeStringProperty("isolation", privacy.rules());
-                json.writeStringProperty("servers", privacy.servers());
+                json.writeStringProperty("origin", privacy.origin());
             }
             json.writeArrayPropertyStart("znodes");
         } catch (JacksonIOException e) {

@@ -124,7 +124,7 @@ final class ImportFile {
         String remedy = "Export and import it as an administrator, into the same private subtree. Or choose its readers"
                 + " with -a, such as -a auth::cdrwa for yourself.";
         if (privacy != null && live.policy() == null) {
-            privacy.requireSameEnsemble(live.servers(), remedy);
+            privacy.requireOrigin(live.origin(), remedy);
         }
         // A file of format 1 does not say, so the present policy stands in.
         Objects.requireNonNullElse(privacy, new Privacy(live.absolute(root), IsolationPolicy.EMPTY))

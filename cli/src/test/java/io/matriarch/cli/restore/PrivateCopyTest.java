@@ -18,6 +18,7 @@ import io.matriarch.cli.restore.Restores.Outcome;
 import io.matriarch.core.isolation.IsolationPolicy;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.MatriarchServer;
+import io.matriarch.testkit.TestEnsemble;
 import io.matriarch.wire.Zxid;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -200,6 +201,28 @@ class PrivateCopyTest {
 
         shell(as(BILLING), "import", file).failedWith("/billing", "private", production);
         assertThat(client.exists("/billing", false)).isNull();
+    }
+
+    @Test
+    void ownersImport_recognizesAnEnsembleByItsId() throws Exception {
+        Path file = directory.resolve("export.json");
+        try (TestEnsemble ensemble = TestEnsemble.builder()
+                .servers(3)
+                .settings(config -> config.superDigest(Restores.superDigest()))
+                .start()) {
+            client.close();
+            client = superuser(ensemble.connectString());
+            put(client, IsolationPolicy.PATH, "private /billing " + identity(BILLING), ZooDefs.Ids.CREATOR_ALL_ACL);
+            put(client, "/billing", "secret");
+            String reversed = String.join(
+                    ",", List.of(ensemble.connectString().split(",", -1)).reversed());
+
+            shell("--servers", ensemble.connectString(), auth(directory, BILLING), "export", "/billing", file)
+                    .succeeded();
+            shell("--servers", reversed, auth(directory, BILLING), "import", file)
+                    .succeeded();
+        }
+        shell(as(BILLING), "import", file).failedWith("private in ensemble ", address(server));
     }
 
     @Test
