@@ -53,6 +53,7 @@ final class PolicyDraft {
     private final KnownCertificates certificates = new KnownCertificates();
 
     private final List<String> lines = new ArrayList<>();
+    private final String storedText;
     private final long storedRevision;
 
     /** The lines and the revision that need no new revision. */
@@ -83,6 +84,7 @@ final class PolicyDraft {
         if (providedNames != null) {
             providedNames.forEach((subject, name) -> certificates.addUnseen(name, new Id("x509", subject), false, 0));
         }
+        this.storedText = text == null ? "" : text;
         this.storedRevision = revision;
         this.settledRevision = revision;
         this.settledLines = List.copyOf(lines);
@@ -326,11 +328,15 @@ final class PolicyDraft {
                 : Math.max(nowMillis, settledRevision + 1);
     }
 
-    /** Returns the znode's data. */
+    /** Returns the znode's data. A policy is not rewritten only to move lines that a person has added. */
     String text(long revision) {
         StringBuilder text = new StringBuilder("# revision " + revision + " (the app commands maintain this line)\n");
         Stream.concat(lines.stream(), certificates.lines())
                 .forEach(line -> text.append(line).append('\n'));
-        return text.toString();
+        return sortedLines(text.toString()).equals(sortedLines(storedText)) ? storedText : text.toString();
+    }
+
+    private static List<String> sortedLines(String text) {
+        return text.lines().sorted().toList();
     }
 }
