@@ -43,7 +43,6 @@ class SecuredCommandsMatrix extends SecuredFixture {
     @Covers("command {0}")
     @CsvSource(delimiter = '|', textBlock = """
             ensemble top          | --sort watches | /app/hidden-name
-            ensemble sessions     | --limit 1000   | The ensemble has
             ensemble verify       | --full         | equal at zxid
             explain               | --last 1       | poch
             """)
@@ -449,13 +448,15 @@ class SecuredCommandsMatrix extends SecuredFixture {
     }
 
     @Test
-    @Covers({"command ensemble close-session", "admin /commands/close_session"})
+    @Covers({"command ensemble sessions", "command ensemble close-session", "admin /commands/close_session"})
     void closeSession() throws Exception {
         String path = newSubtree() + "/leaked";
         try (RawClient client = owner.connect()) {
             client.create(path, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
             String session = "0x" + Long.toHexString(client.getSessionId());
-            assertThat(admin.run("ensemble close-session --timeout 60s", session))
+            assertThat(admin.runOverHttp("ensemble sessions --timeout 60s --limit 1000"))
+                    .contains(session, "The ensemble has");
+            assertThat(admin.runOverHttp("ensemble close-session --timeout 60s", session))
                     .contains("Closed session " + session, "1 ephemeral znode");
             assertThat(ensemble.read(path)).isNull();
         }
@@ -493,7 +494,6 @@ class SecuredCommandsMatrix extends SecuredFixture {
             /overview                    | "voters":3
             /members                     | localhost
             /elections                   | epoch
-            /elections/1                 | epoch
             /load?sort=watches           | hidden-name
             /sessions                    | hidden-name/ephemeral
             /znode?path=/app/hidden-name | hidden-data
@@ -506,6 +506,20 @@ class SecuredCommandsMatrix extends SecuredFixture {
                 // The console polls the servers in the background.
                 await(console.api()).until(() -> console.send("GET", route, "").ok(), body -> body.contains(fact));
             }
+        }
+    }
+
+    /** The first leader can have an epoch above 1, if an earlier attempt timed out. */
+    @Test
+    @Covers("console GET /elections/1")
+    void consoleElection() throws Exception {
+        for (Console console : consoles()) {
+            String id = await(console.api())
+                    .until(
+                            () -> console.send("GET", "/elections", "").ok(),
+                            body -> body.matches("(?s).*\"id\":\"\\d+\".*"))
+                    .replaceAll("(?s).*\"id\":\"(\\d+)\".*", "$1");
+            assertThat(console.send("GET", "/elections/" + id, "").ok()).contains("\"epoch\":" + id);
         }
     }
 
