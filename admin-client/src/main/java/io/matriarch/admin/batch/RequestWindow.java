@@ -1,6 +1,5 @@
 package io.matriarch.admin.batch;
 
-import io.matriarch.wire.ZnodePath;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -16,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** Pipelines the requests of a tree traversal, and limits their number and size in flight. */
 final class RequestWindow {
     static final int DEFAULT_REQUESTS = 1000;
-    private static final int MAX_PATH_CHARS = 256 << 10;
+    static final int MAX_PATH_CHARS = 256 << 10;
 
     private final ZooKeeper client;
 
@@ -39,11 +38,6 @@ final class RequestWindow {
             code = result;
             value = found;
             done.countDown();
-        }
-
-        /** The last name of the path. */
-        String name() {
-            return ZnodePath.nameOf(path);
         }
 
         Code code() throws InterruptedException {
@@ -85,9 +79,9 @@ final class RequestWindow {
         return response;
     }
 
-    Response<List<String>> children(String path) {
+    Response<List<String>> children(String path, boolean isWatching) {
         Response<List<String>> response = new Response<>(path);
-        client.getChildren(path, false, (code, at, context, names) -> response.complete(code, names), null);
+        client.getChildren(path, isWatching, (code, at, context, names) -> response.complete(code, names), null);
         return response;
     }
 

@@ -1,11 +1,16 @@
 package io.matriarch.admin.batch;
 
+import io.matriarch.admin.batch.PipelinedWalk.Listing;
+import io.matriarch.admin.batch.PipelinedWalk.Node;
+import io.matriarch.admin.connection.BufferLimit;
 import io.matriarch.admin.report.Outcome;
 import io.matriarch.wire.ZnodePath;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.apache.zookeeper.KeeperException;
@@ -14,8 +19,11 @@ import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooKeeper;
 
 /**
- * Deletes a subtree of any size, children first, while other clients may change it. It holds one {@link ChildPage} for each level and a
- * limited queue of paths. A small subtree is read before the first delete, so an unreadable znode leaves all of it intact.
+ * Deletes a subtree of any size, children first, while other clients may change it. It holds a {@code PipelinedWalk} and a limited queue of
+ * paths. A small subtree is read before the first delete, so an unreadable znode leaves all of it intact.
+ *
+ * <p>Deletes are sent as multis. A rejected multi has changed nothing, and is repeated as single deletes, which skip a missing znode or
+ * name the znode at fault.
  */
 public final class SubtreeDeletion {
     private static final int MAX_QUEUED_BYTES = 2 << 20;
@@ -24,7 +32,9 @@ public final class SubtreeDeletion {
     /** A znode with more children is probably a queue, whose children are leaves. */
     private static final int WIDE_CHILDREN = 10_000;
 
-    /** Far below jute.maxbuffer, because the client adds its chroot to each path. */
+    /** A multi stays far below jute.maxbuffer, because the client adds its chroot to each path, and a character can need three bytes. */
+    private static final int MULTIS_PER_BUFFER = 16;
+
     private static final int MAX_MULTI_BYTES = 64 << 10;
 
     private final ZooKeeper client;
@@ -33,6 +43,7 @@ public final class SubtreeDeletion {
     private final String root;
     private final int rootVersion;
     private final int maxRequests;
+    private final int maxMultiBytes;
     private final LongConsumer progress;
     private final List<String> queued = new ArrayList<>();
     /** The deletes whose responses have not been counted, oldest first. */
@@ -43,27 +54,12 @@ public final class SubtreeDeletion {
     private boolean isRootGone;
     private boolean isReplyLost;
 
-    /** A znode on the way from the root to the current one. Its path is a prefix of the current path. */
-    private static final class Level {
-        final int pathLength;
-        /** The listed children that have children of their own. */
-        final Deque<String> branches = new ArrayDeque<>();
-
-        int fewestChildren = Integer.MAX_VALUE;
-        boolean hasUnlistedChildren;
-        boolean isWide;
-
-        Level(int pathLength) {
-            this.pathLength = pathLength;
-        }
-    }
-
     /**
      * Prepares one deletion.
      *
      * @param rootVersion the version that the root must have when it is deleted, or -1 for any
-     * @param maxRequests the limit of requests in flight
-     * @param progress receives the number of deleted znodes after each delete
+     * @param maxRequests the limit of znodes in flight, and in one transaction
+     * @param progress receives the number of deleted znodes after each transaction
      */
     public SubtreeDeletion(
             ZooKeeper client,
@@ -78,6 +74,8 @@ public final class SubtreeDeletion {
         this.root = root;
         this.rootVersion = rootVersion;
         this.maxRequests = maxRequests;
+        this.maxMultiBytes =
+                Math.min(MAX_MULTI_BYTES, BufferLimit.requestBytes(client.getClientConfig()) / MULTIS_PER_BUFFER);
         this.progress = progress;
     }
 
@@ -103,7 +101,7 @@ public final class SubtreeDeletion {
         }
         try {
             while (!isRootGone) {
-                traverse();
+                PipelinedWalk.run(client, root, Listing.PAGES_OF_BRANCHES, maxRequests, new Pass());
                 flush();
             }
         } catch (KeeperException e) {
@@ -116,77 +114,114 @@ public final class SubtreeDeletion {
         }
     }
 
-    private void traverse() throws KeeperException, InterruptedException {
-        String path = root;
-        Deque<Level> levels = new ArrayDeque<>();
-        levels.push(new Level(path.length()));
-        list(path, levels.element());
-        while (!levels.isEmpty()) {
-            Level level = levels.element();
-            path = path.substring(0, level.pathLength);
-            if (!level.branches.isEmpty()) {
-                path = ZnodePath.childOf(path, level.branches.remove());
-                levels.push(new Level(path.length()));
-                list(path, levels.element());
-            } else if (level.hasUnlistedChildren) {
-                flush();
-                list(path, level);
-            } else {
-                enqueue(path);
-                levels.pop();
+    /** One walk over the subtree, which queues each znode after its children. */
+    private final class Pass implements PipelinedWalk.Visitor {
+        /** The wide znodes on the way from the root to the current one. */
+        private final Map<Node, WideParent> wide = new HashMap<>();
+
+        @Override
+        public List<String> select(ChildPage page) {
+            return isWide(page) ? List.of() : page.names();
+        }
+
+        @Override
+        public boolean enter(Node node) throws KeeperException {
+            node.check(Code.NONODE);
+            if (isWide(node.page())) {
+                wide.put(node, new WideParent(node.page()));
+            }
+            return true;
+        }
+
+        @Override
+        public List<String> moreChildren(Node node) throws KeeperException, InterruptedException {
+            WideParent parent = wide.get(node);
+            return parent == null ? List.of() : parent.deleteLeaves(node.path());
+        }
+
+        @Override
+        public void leave(Node node) throws KeeperException, InterruptedException {
+            wide.remove(node);
+            if (node.code() == Code.OK || node.isRoot()) {
+                enqueue(node.path());
             }
         }
     }
 
-    private void list(String parent, Level level) throws KeeperException, InterruptedException {
-        ChildPage page = ChildPage.first(client, parent);
-        if (page.total() >= level.fewestChildren) {
-            blocker.refilled(parent);
-        }
-        level.fewestChildren = Math.min(level.fewestChildren, page.total());
-        level.hasUnlistedChildren = page.isPartial();
-        level.isWide |= page.isPartial() || page.total() > WIDE_CHILDREN;
-        List<String> names = level.isWide ? deleteInBatches(parent, page.names()) : page.names();
-        RequestWindow.forEach(names, maxRequests, name -> window.stat(ZnodePath.childOf(parent, name)), child -> {
-            if (child.code() == Code.NONODE) {
-                return;
-            }
-            if (child.value().getNumChildren() > 0) {
-                level.branches.add(child.name());
-            } else {
-                enqueue(child.path);
-            }
-        });
+    private static boolean isWide(ChildPage page) {
+        return page.isPartial() || page.total() > WIDE_CHILDREN;
     }
 
-    /** Deletes children without reading them first. Returns the names in the batches that were rejected. */
-    private List<String> deleteInBatches(String parent, List<String> names)
-            throws KeeperException, InterruptedException {
-        List<String> remaining = new ArrayList<>();
-        for (int next = 0; next < names.size(); ) {
-            List<Op> ops = new ArrayList<>();
-            for (long bytes = 0; next < names.size() && ops.size() < maxRequests; next++) {
-                String path = ZnodePath.childOf(parent, names.get(next));
-                bytes += BYTES_PER_PATH + path.length();
-                if (bytes > MAX_MULTI_BYTES && !ops.isEmpty()) {
+    /** A znode whose children are deleted page by page, without reading them first. */
+    private final class WideParent {
+        private ChildPage page;
+        private boolean isPageSent;
+        private int fewestChildren;
+
+        WideParent(ChildPage first) {
+            page = first;
+            fewestChildren = first.total();
+        }
+
+        /** Stops at a page with rejected multis and returns their names, which need a visit. Returns none after the last page. */
+        List<String> deleteLeaves(String path) throws KeeperException, InterruptedException {
+            List<String> rejected = new ArrayList<>();
+            while (rejected.isEmpty() && (!isPageSent || page.isPartial())) {
+                if (isPageSent) {
+                    flush();
+                    page = ChildPage.first(client, path);
+                    if (page.total() >= fewestChildren) {
+                        blocker.refilled(path);
+                    }
+                    fewestChildren = Math.min(fewestChildren, page.total());
+                }
+                isPageSent = true;
+                for (List<String> names : batches(page.names(), path.length() + 1)) {
+                    if (!tryMulti(names.stream()
+                            .map(name -> ZnodePath.childOf(path, name))
+                            .toList())) {
+                        rejected.addAll(names);
+                    }
+                }
+            }
+            return rejected;
+        }
+    }
+
+    /** Splits paths, or names that get a prefix of {@code prefixChars}, into the parts that fit into a multi. */
+    private List<List<String>> batches(List<String> items, int prefixChars) {
+        List<List<String>> batches = new ArrayList<>();
+        for (int next = 0; next < items.size(); ) {
+            int first = next;
+            for (long bytes = 0; next < items.size() && next - first < maxRequests; next++) {
+                bytes += BYTES_PER_PATH + prefixChars + items.get(next).length();
+                if (bytes > maxMultiBytes && next > first) {
                     break;
                 }
-                ops.add(Op.delete(path, -1));
             }
-            try {
-                deleted += client.multi(ops).size();
-                ops.forEach(op -> blocker.deleted(op.getPath()));
-                progress.accept(deleted);
-            } catch (KeeperException e) {
-                if (WriteErrors.outcomeOf(e.code()) == Outcome.UNKNOWN) {
-                    isReplyLost = true;
-                    throw e;
-                }
-                // Single requests skip a missing child, descend into a branch, or name the znode at fault.
-                remaining.addAll(names.subList(next - ops.size(), next));
-            }
+            batches.add(items.subList(first, next));
         }
-        return remaining;
+        return batches;
+    }
+
+    /** Deletes all znodes in one transaction. Returns false if the server has rejected it. */
+    private boolean tryMulti(List<String> paths) throws KeeperException, InterruptedException {
+        try {
+            client.multi(paths.stream().map(path -> Op.delete(path, -1)).toList());
+        } catch (InterruptedException e) {
+            isReplyLost = true;
+            throw e;
+        } catch (KeeperException e) {
+            if (WriteErrors.outcomeOf(e.code()) == Outcome.UNKNOWN) {
+                isReplyLost = true;
+                throw e;
+            }
+            return false;
+        }
+        deleted += paths.size();
+        paths.forEach(blocker::deleted);
+        progress.accept(deleted);
+        return true;
     }
 
     private void enqueue(String path) throws KeeperException, InterruptedException {
@@ -198,7 +233,17 @@ public final class SubtreeDeletion {
     }
 
     private void flush() throws KeeperException, InterruptedException {
-        RequestWindow.forEach(queued, maxRequests, this::send, this::confirm);
+        // The root is deleted alone. It has a version, and often its parent forbids the delete.
+        boolean hasRoot = !queued.isEmpty() && queued.getLast().equals(root);
+        List<List<String>> batches = batches(queued.subList(0, queued.size() - (hasRoot ? 1 : 0)), 0);
+        if (hasRoot) {
+            batches.add(List.of(root));
+        }
+        for (List<String> paths : batches) {
+            if (paths.size() == 1 || !tryMulti(paths)) {
+                RequestWindow.forEach(paths, maxRequests, this::send, this::confirm);
+            }
+        }
         queued.clear();
         queuedBytes = 0;
     }

@@ -1,5 +1,7 @@
 package io.matriarch.admin.batch;
 
+import io.matriarch.admin.batch.PipelinedWalk.Listing;
+import io.matriarch.admin.batch.PipelinedWalk.Node;
 import io.matriarch.wire.ZnodePath;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -12,14 +14,12 @@ import java.util.function.LongConsumer;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooKeeper;
-import org.apache.zookeeper.data.Stat;
 
 /** Finds the largest subtrees. A parent with more than one {@link ChildPage} is extrapolated from its first children. */
 public final class SubtreeSizes {
     /** The approximate heap use of an empty znode, which ranks many small znodes against a few large ones. */
     private static final int BYTES_PER_ZNODE = 100;
 
-    private final ZooKeeper client;
     private final int count;
     private final LongConsumer progress;
     private final NavigableSet<Size> largest = new TreeSet<>(
@@ -36,18 +36,17 @@ public final class SubtreeSizes {
     public record Size(String path, long znodes, long bytes, boolean isEstimate) {}
 
     private static final class Level {
-        final String name;
         final long ownBytes;
-        final Deque<Level> branches = new ArrayDeque<>(0);
-        int pathLength;
-        double scale = 1;
+        final double scale;
         long znodesBelow;
         long bytesBelow;
         boolean isEstimate;
 
-        Level(String name, int dataBytes) {
-            this.name = name;
-            this.ownBytes = (long) name.getBytes(StandardCharsets.UTF_8).length + dataBytes;
+        Level(Node node, int dataBytes) {
+            ChildPage page = node.page();
+            ownBytes = (long) ZnodePath.nameOf(node.path()).getBytes(StandardCharsets.UTF_8).length + dataBytes;
+            scale = Math.max(1, (double) page.total() / Math.max(1, page.names().size()));
+            isEstimate = page.isPartial() || node.code() == Code.NOAUTH;
         }
 
         void add(Size child) {
@@ -57,8 +56,7 @@ public final class SubtreeSizes {
         }
     }
 
-    private SubtreeSizes(ZooKeeper client, int count, LongConsumer progress) {
-        this.client = client;
+    private SubtreeSizes(int count, LongConsumer progress) {
         this.count = count;
         this.progress = progress;
     }
@@ -66,64 +64,46 @@ public final class SubtreeSizes {
     /** Returns the {@code count} largest subtrees at or below {@code root}, largest first. Reports the number of visited znodes. */
     public static List<Size> largest(ZooKeeper client, String root, int count, LongConsumer progress)
             throws KeeperException, InterruptedException {
-        return new SubtreeSizes(client, count, progress).traverse(root);
+        int rootBytes = new RequestWindow(client).stat(root).value().getDataLength();
+        SubtreeSizes sizes = new SubtreeSizes(count, progress);
+        PipelinedWalk.run(
+                client,
+                root,
+                Listing.PAGES_OF_BRANCHES,
+                RequestWindow.DEFAULT_REQUESTS,
+                sizes.new Summation(rootBytes));
+        return List.copyOf(sizes.largest);
     }
 
-    private List<Size> traverse(String root) throws KeeperException, InterruptedException {
-        RequestWindow.Response<Stat> top = new RequestWindow(client).stat(root);
-        String path = root;
-        Deque<Level> levels = new ArrayDeque<>();
-        levels.push(new Level(top.name(), top.value().getDataLength()));
-        list(path, levels.element());
-        while (!levels.isEmpty()) {
-            Level level = levels.element();
-            path = path.substring(0, level.pathLength);
-            if (level.branches.isEmpty()) {
-                Size size = rank(path, levels.pop());
-                if (!levels.isEmpty()) {
+    /** Adds the size of each subtree to that of its parent. */
+    private final class Summation implements PipelinedWalk.Visitor {
+        private final Deque<Level> levels = new ArrayDeque<>();
+        private final int rootBytes;
+
+        Summation(int rootBytes) {
+            this.rootBytes = rootBytes;
+        }
+
+        @Override
+        public boolean enter(Node node) throws KeeperException {
+            node.check(Code.NONODE, Code.NOAUTH);
+            levels.push(new Level(node, node.isRoot() ? rootBytes : node.dataBytes()));
+            if (!node.isRoot()) {
+                progress.accept(++visited);
+            }
+            return true;
+        }
+
+        @Override
+        public void leave(Node node) {
+            Level level = levels.pop();
+            if (node.code() != Code.NONODE) {
+                Size size = rank(node.path(), level);
+                if (!node.isRoot()) {
                     levels.element().add(size);
                 }
-            } else {
-                levels.push(level.branches.remove());
-                path = ZnodePath.childOf(path, levels.element().name);
-                list(path, levels.element());
             }
         }
-        return List.copyOf(largest);
-    }
-
-    private void list(String parent, Level level) throws KeeperException, InterruptedException {
-        level.pathLength = parent.length();
-        ChildPage page;
-        try {
-            page = ChildPage.first(client, parent);
-        } catch (KeeperException.NoAuthException e) {
-            level.isEstimate = true;
-            return;
-        }
-        level.isEstimate = page.isPartial();
-        level.scale =
-                Math.max(1, (double) page.total() / Math.max(1, page.names().size()));
-        RequestWindow window = new RequestWindow(client);
-        RequestWindow.forEach(
-                page.names(),
-                RequestWindow.DEFAULT_REQUESTS,
-                name -> window.stat(ZnodePath.childOf(parent, name)),
-                response -> {
-                    progress.accept(++visited);
-                    if (response.code() == Code.NONODE) {
-                        return;
-                    }
-                    boolean isHidden = response.code() == Code.NOAUTH;
-                    Stat stat = isHidden ? new Stat() : response.value();
-                    Level child = new Level(response.name(), stat.getDataLength());
-                    child.isEstimate = isHidden;
-                    if (stat.getNumChildren() > 0) {
-                        level.branches.add(child);
-                    } else {
-                        level.add(rank(response.path, child));
-                    }
-                });
     }
 
     private Size rank(String path, Level level) {

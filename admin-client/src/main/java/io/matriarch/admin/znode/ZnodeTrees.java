@@ -1,17 +1,13 @@
 package io.matriarch.admin.znode;
 
 import io.matriarch.admin.batch.BatchClient;
+import io.matriarch.admin.batch.SubtreePaths;
 import io.matriarch.admin.znode.ZnodeCommandException.Kind;
-import io.matriarch.wire.ZnodePath;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
 import org.apache.zookeeper.KeeperException;
-import org.apache.zookeeper.KeeperException.NoNodeException;
-import org.apache.zookeeper.ZKUtil;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Stat;
@@ -29,7 +25,7 @@ public final class ZnodeTrees {
         // A recursive list sets no watches.
         Optional<List<String>> subtree = isWatching ? Optional.empty() : client.tryListSubtree(root);
         if (subtree.isEmpty()) {
-            walk(client, root, isWatching, paths);
+            SubtreePaths.depthFirst(client, root, isWatching, paths);
             return;
         }
         // With the separator as the lowest character, the order of paths is depth-first.
@@ -39,41 +35,10 @@ public final class ZnodeTrees {
                 .forEachOrdered(key -> paths.accept(key.replace('\0', '/')));
     }
 
-    /** Reports the tree while traversing it, because it can be large. Uses an explicit stack because it can be deep. */
-    private static void walk(ZooKeeper client, String root, boolean isWatching, Consumer<String> paths)
-            throws KeeperException, InterruptedException {
-        List<String> open = new ArrayList<>(List.of(root));
-        KeeperException denied = null;
-        while (!open.isEmpty()) {
-            String next = open.remove(open.size() - 1);
-            List<String> children;
-            try {
-                children = client.getChildren(next, isWatching);
-            } catch (NoNodeException e) {
-                if (next.equals(root)) {
-                    throw e;
-                }
-                // Another client deleted the znode during the traversal.
-                continue;
-            } catch (KeeperException.NoAuthException e) {
-                // Deviation: zkCli stops here. Another application's subtree must not hide the caller's own.
-                denied = denied == null ? e : denied;
-                continue;
-            }
-            paths.accept(next);
-            children.stream()
-                    .sorted(Comparator.reverseOrder())
-                    .forEachOrdered(child -> open.add(ZnodePath.childOf(next, child)));
-        }
-        if (denied != null) {
-            throw denied;
-        }
-    }
-
     /** Replaces the ACL of each znode, parents first. Each ACL must have {@code version}, unless that is -1. */
     public static AclChange setAcl(ZooKeeper client, String root, List<ACL> acl, int version)
             throws KeeperException, InterruptedException {
-        List<String> paths = ZKUtil.listSubTreeBFS(client, root);
+        List<String> paths = SubtreePaths.byLevel(client, root);
         Stat stat = new Stat();
         for (String path : paths) {
             stat = client.setACL(path, acl, version);
