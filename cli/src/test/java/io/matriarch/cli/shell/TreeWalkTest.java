@@ -1,0 +1,274 @@
+package io.matriarch.cli.shell;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.matriarch.admin.batch.ChildPage;
+import io.matriarch.admin.batch.SubtreeDeletion;
+import io.matriarch.admin.batch.SubtreePaths;
+import io.matriarch.admin.batch.SubtreeSizes;
+import io.matriarch.admin.report.Outcome;
+import io.matriarch.cli.history.HistoryCommand;
+import io.matriarch.harness.proxy.ClientProxy;
+import io.matriarch.junit.VerifyTier;
+import io.matriarch.testkit.TestEnsemble;
+import io.matriarch.wire.client.OpCode;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.zookeeper.AsyncCallback.ChildrenCallback;
+import org.apache.zookeeper.AsyncCallback.StatCallback;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.ZKUtil;
+import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/** The round trips, transactions and order of the commands that walk a tree. */
+@Timeout(180)
+@VerifyTier
+class TreeWalkTest {
+    private TestEnsemble server;
+    private ZooKeeper client;
+    private SteppedClient stepped;
+
+    /** Holds back asynchronous reads until their sender waits, so that the number of round trips does not depend on timing. */
+    @SuppressWarnings("try") // the inherited close() throws InterruptedException
+    private static final class SteppedClient extends ZooKeeper {
+        private final Queue<Runnable> held = new ConcurrentLinkedQueue<>();
+        final AtomicInteger requests = new AtomicInteger();
+        int roundTrips;
+
+        SteppedClient(String servers) throws IOException {
+            super(servers, 30_000, _ -> {});
+        }
+
+        @Override
+        public void exists(String path, boolean watch, StatCallback done, Object context) {
+            requests.incrementAndGet();
+            held.add(() -> super.exists(path, watch, done, context));
+        }
+
+        @Override
+        public void getChildren(String path, boolean watch, ChildrenCallback done, Object context) {
+            requests.incrementAndGet();
+            held.add(() -> super.getChildren(path, watch, done, context));
+        }
+
+        <T> T run(Callable<T> walk) throws Exception {
+            FutureTask<T> result = new FutureTask<>(walk);
+            Thread walker = Thread.ofPlatform().daemon().start(result);
+            while (true) {
+                await().pollInterval(Duration.ofMillis(1))
+                        .atMost(Duration.ofSeconds(120))
+                        .until(() -> result.isDone() || (!held.isEmpty() && walker.getState() == Thread.State.WAITING));
+                if (result.isDone()) {
+                    return result.get();
+                }
+                roundTrips++;
+                for (int left = held.size(); left > 0; left--) {
+                    held.remove().run();
+                }
+            }
+        }
+    }
+
+    @BeforeEach
+    void start() throws Exception {
+        server = TestEnsemble.start(1);
+        client = new ZooKeeper(server.connectString(), 30_000, _ -> {});
+        stepped = new SteppedClient(server.connectString());
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        stepped.close();
+        client.close();
+        server.close();
+    }
+
+    /** Creates /k with one fan-out for each level, and returns the paths depth-first and sorted. */
+    private List<String> create(int... fanOuts) throws Exception {
+        List<String> paths = new ArrayList<>();
+        collect("/k", fanOuts, 0, paths);
+        for (int from = 0; from < paths.size(); from += 1000) {
+            client.multi(paths.subList(from, Math.min(paths.size(), from + 1000)).stream()
+                    .map(path -> Op.create(path, new byte[1], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT))
+                    .toList());
+        }
+        // With these names, the order of strings is depth-first.
+        Collections.sort(paths);
+        return paths;
+    }
+
+    private static void collect(String path, int[] fanOuts, int depth, List<String> paths) {
+        paths.add(path);
+        for (int i = 0; depth < fanOuts.length && i < fanOuts[depth]; i++) {
+            collect(path + "/n" + i, fanOuts, depth + 1, paths);
+        }
+    }
+
+    private static SubtreeDeletion deletion(ZooKeeper through) {
+        return new SubtreeDeletion(through, "/k", -1, 1000, _ -> {}, _ -> {});
+    }
+
+    @Test
+    void sizes_needTwoRoundTripsForEachLevel() throws Exception {
+        create(300, 1);
+        assertThat(stepped.run(() -> SubtreeSizes.largest(stepped, "/k", 1, _ -> {})))
+                .extracting(SubtreeSizes.Size::znodes)
+                .containsExactly(601L);
+        assertThat(stepped.roundTrips).isEqualTo(5);
+    }
+
+    @Test
+    void smallSubtree_isListedLevelByLevel_withTwoRoundTripsForEach() throws Exception {
+        List<String> paths = create(300, 1);
+        assertThat(stepped.run(() -> ChildPage.smallSubtree(stepped, "/k", 1 << 20))
+                        .orElseThrow())
+                .containsExactlyInAnyOrderElementsOf(paths)
+                .isSortedAccordingTo((one, other) -> one.split("/", -1).length - other.split("/", -1).length);
+        assertThat(stepped.roundTrips).isEqualTo(5);
+        assertThat(ChildPage.smallSubtree(client, "/k", 1000)).isEmpty();
+    }
+
+    @Test
+    void listing_needsTwoRoundTripsForEachLevel() throws Exception {
+        List<String> paths = create(300, 1);
+        List<String> listed = new ArrayList<>();
+        stepped.run(() -> {
+            SubtreePaths.depthFirst(stepped, "/k", false, listed::add);
+            return listed;
+        });
+        assertThat(listed).isEqualTo(paths);
+        assertThat(stepped.roundTrips).isEqualTo(5);
+    }
+
+    @Test
+    void listing_keepsItsOrderAcrossWindows_andReadsOnlyAFewAhead() throws Exception {
+        List<String> paths = create(30, 30, 10, 2);
+        List<String> listed = new ArrayList<>();
+        AtomicInteger mostAhead = new AtomicInteger();
+        stepped.run(() -> {
+            SubtreePaths.depthFirst(stepped, "/k", false, path -> {
+                listed.add(path);
+                mostAhead.accumulateAndGet(stepped.requests.get() - 2 * listed.size(), Math::max);
+            });
+            return listed;
+        });
+        assertThat(listed).isEqualTo(paths);
+        // Two requests for each znode, 1,000 in a window, and two windows for each of the five levels.
+        assertThat(stepped.roundTrips).isLessThanOrEqualTo(2 * paths.size() / 1000 + 10);
+        assertThat(mostAhead.get()).isLessThanOrEqualTo(10 * 1000);
+        assertThat(SubtreePaths.byLevel(client, "/k")).isEqualTo(ZKUtil.listSubTreeBFS(client, "/k"));
+    }
+
+    @Test
+    void export_listsAParentOnlyWhenItsChildrenAreNext_andNoLeaf(@TempDir Path directory) throws Exception {
+        List<String> paths = create(12, 1000);
+        Path file = directory.resolve("k.json");
+        List<Integer> readsBeforeListing = Collections.synchronizedList(new ArrayList<>());
+        AtomicInteger reads = new AtomicInteger();
+        try (ClientProxy proxy = new ClientProxy(server.server(1).clientPort(), request -> {
+            if (request.operation() == OpCode.GET_DATA) {
+                reads.incrementAndGet();
+            } else if (request.operation() == OpCode.GET_CHILDREN
+                    && request.text().contains("/k")) {
+                readsBeforeListing.add(reads.get());
+            }
+            return ClientProxy.Cut.NONE;
+        })) {
+            assertThat(BatchOperationsTest.run(proxy.connectString(), "export /k " + file))
+                    .contains("exit 0");
+        }
+        assertThat(readsBeforeListing.size()).isEqualTo(13);
+        assertThat(readsBeforeListing.getLast()).isGreaterThan(9000);
+        paths.sort(Comparator.comparingInt(path -> path.split("/", -1).length));
+        assertThat(Files.readAllLines(file).stream()
+                        .filter(line -> line.startsWith("{\"path\""))
+                        .map(line -> line.split("\"", -1)[3])
+                        .toList())
+                .isEqualTo(paths);
+    }
+
+    @Test
+    void deletion_needsTwoTransactions_whichHistoryReportsAsOneDeletion() throws Exception {
+        create(300, 1);
+        stepped.sync("/");
+        long before = client.setData("/k", null, -1).getMzxid();
+        SubtreeDeletion deletion = deletion(stepped);
+        assertThat(stepped.run(() -> {
+                    deletion.run();
+                    return deletion.deleted();
+                }))
+                .isEqualTo(601);
+        assertThat(client.exists("/", false).getPzxid() - before).isEqualTo(2);
+        assertThat(stepped.roundTrips).isEqualTo(4);
+        StringWriter out = new StringWriter();
+        new CommandLine(new HistoryCommand())
+                .setOut(new PrintWriter(out))
+                .execute("/k", "--json", "--from", server.server(1).dataDir().toString());
+        assertThat(out.toString().lines().filter(line -> line.contains("\"deletion\"")))
+                .singleElement()
+                .asString()
+                .contains("\"0x" + Long.toHexString(before + 1) + "\"", "\"znodes\":601");
+    }
+
+    @Test
+    void deletion_isUnknownIfTheReplyToAMultiIsLost() throws Exception {
+        create(3, 1);
+        try (ClientProxy proxy = new ClientProxy(server.server(1).clientPort())) {
+            ZooKeeper cut = new ZooKeeper(proxy.connectString(), 30_000, _ -> {});
+            try {
+                proxy.dropReply(OpCode.MULTI);
+                SubtreeDeletion deletion = deletion(cut);
+                assertThatThrownBy(deletion::run).isInstanceOf(KeeperException.ConnectionLossException.class);
+                assertThat(deletion.outcome()).isEqualTo(Outcome.UNKNOWN);
+                assertThat(deletion.deleted()).isZero();
+            } finally {
+                cut.close();
+            }
+        }
+    }
+
+    @Test
+    void deletion_namesTheZnodeThatARejectedMultiCouldNotDelete() throws Exception {
+        create(3, 1);
+        client.setACL("/k/n1", Ids.READ_ACL_UNSAFE, -1);
+        SubtreeDeletion deletion = deletion(client);
+        assertThatThrownBy(deletion::run)
+                .isInstanceOf(KeeperException.NoAuthException.class)
+                .hasMessageContaining("/k/n1/n0");
+        assertThat(deletion.outcome()).isEqualTo(Outcome.PARTLY_DONE);
+        assertThat(deletion.deleted()).isEqualTo(6 - client.getAllChildrenNumber("/k"));
+    }
+
+    @Test
+    void deletion_descendsBelowAWideParent() throws Exception {
+        int znodes = create(10_001, 1).size();
+        SubtreeDeletion deletion = deletion(client);
+        deletion.run();
+        assertThat(deletion.deleted()).isEqualTo(znodes);
+        assertThat(deletion.outcome()).isEqualTo(Outcome.DONE);
+    }
+}
