@@ -114,12 +114,12 @@ public final class KeyStoreLoader {
     private static KeyStore fromPem(PemFile pem, String password, boolean isTrustStore)
             throws GeneralSecurityException, IOException {
         List<X509Certificate> certificates = pem.certificates();
-        KeyStore store = KeyStore.getInstance("PKCS12");
-        store.load(null, null);
         if (isTrustStore || pem.keys().isEmpty()) {
             if (!isTrustStore && pem.damage() != null) {
                 throw new KeyException(pem.damage());
             }
+            KeyStore store = KeyStore.getInstance("PKCS12");
+            store.load(null, null);
             for (X509Certificate certificate : certificates) {
                 store.setCertificateEntry("trusted-" + store.size(), certificate);
             }
@@ -131,6 +131,10 @@ public final class KeyStoreLoader {
         for (PemFile.Block block : pem.keys()) {
             keys.add(PemKeyDecoder.decode(block, password));
         }
+        if (keys.size() == 1 && certificates.size() == 1) {
+            // There is no choice, and each match costs a signature and its verification.
+            return DecryptedKeyStore.of(keys.get(0), certificates);
+        }
         X509Certificate leaf = certificates.stream()
                 .filter(certificate -> keys.stream().anyMatch(key -> CertificateChains.matches(key, certificate)))
                 .max(Comparator.comparing((X509Certificate certificate) -> certificate.getBasicConstraints() < 0)
@@ -140,8 +144,6 @@ public final class KeyStoreLoader {
                 .filter(each -> CertificateChains.matches(each, leaf))
                 .findFirst()
                 .orElse(keys.get(0));
-        List<X509Certificate> chain = CertificateChains.chainOf(leaf, certificates, now);
-        store.setKeyEntry("key", key, password.toCharArray(), chain.toArray(new X509Certificate[0]));
-        return store;
+        return DecryptedKeyStore.of(key, CertificateChains.chainOf(leaf, certificates, now));
     }
 }

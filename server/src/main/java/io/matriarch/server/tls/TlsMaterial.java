@@ -1,8 +1,12 @@
 package io.matriarch.server.tls;
 
 import io.matriarch.keys.internal.CertificateChains;
+import io.matriarch.keys.internal.DecryptedKeyStore;
 import io.matriarch.server.config.QuorumTls;
+import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.IdentityCipherSuiteFilter;
+import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
@@ -26,6 +30,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.CertPathTrustManagerParameters;
 import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
@@ -85,10 +90,13 @@ record TlsMaterial(
             X509ExtendedTrustManager httpTrust = managerOf(factory);
             X509ExtendedTrustManager trust = withoutRevocation(httpTrust, null);
 
-            SslContext server = common(SslContextBuilder.forServer(keys), config, trust)
-                    .clientAuth(clientAuthOf(config))
-                    .build();
-            SslContext client = common(SslContextBuilder.forClient().keyManager(keys), config, trust)
+            SslContext server = serverContext(config, keys, trust, clientAuthOf(config));
+            SslContext client = SslContextBuilder.forClient()
+                    .sslProvider(SslProvider.JDK)
+                    .keyManager(keys)
+                    .trustManager(trust)
+                    .protocols(config.protocols())
+                    .ciphers(ciphersOf(config))
                     // Host names are verified after the handshake, which allows a better error message.
                     .endpointIdentificationAlgorithm(null)
                     .build();
@@ -177,20 +185,34 @@ record TlsMaterial(
     }
 
     /** Returns a server context with these keys, another trust manager, and its own session cache. */
-    SslContext serverTrusting(TrustManager other, ClientAuth clientAuth) {
+    SslContext serverTrusting(X509ExtendedTrustManager other, ClientAuth clientAuth) {
         try {
-            return common(SslContextBuilder.forServer(keys), config, other)
-                    .clientAuth(clientAuth)
-                    .build();
-        } catch (IOException e) {
+            return serverContext(config, keys, other, clientAuth);
+        } catch (GeneralSecurityException e) {
             throw new TlsException(config.use() + " cannot be set up: " + e.getMessage(), e);
         }
     }
 
-    private static SslContextBuilder common(SslContextBuilder builder, QuorumTls config, TrustManager trust) {
-        SslContextBuilder common =
-                builder.sslProvider(SslProvider.JDK).trustManager(trust).protocols(config.protocols());
-        return config.cipherSuites().isEmpty() ? common : common.ciphers(config.cipherSuites());
+    private static SslContext serverContext(
+            QuorumTls config, KeyManagerFactory keys, X509ExtendedTrustManager trust, ClientAuth clientAuth)
+            throws GeneralSecurityException {
+        // On its first use for a server, SslContextBuilder encrypts and decrypts a sample key with PBKDF2.
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(keys.getKeyManagers(), new TrustManager[] {trust}, null);
+        return new JdkSslContext(
+                context,
+                /* isClient= */ false,
+                ciphersOf(config),
+                IdentityCipherSuiteFilter.INSTANCE,
+                ApplicationProtocolConfig.DISABLED,
+                clientAuth,
+                config.protocols().toArray(String[]::new),
+                /* startTls= */ false);
+    }
+
+    /** Returns null for Netty's default cipher suites. */
+    private static @Nullable List<String> ciphersOf(QuorumTls config) {
+        return config.cipherSuites().isEmpty() ? null : config.cipherSuites();
     }
 
     private static Map<String, List<X509Certificate>> chainsOf(KeyStore store) throws GeneralSecurityException {

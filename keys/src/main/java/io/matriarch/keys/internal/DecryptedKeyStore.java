@@ -1,4 +1,4 @@
-package io.matriarch.server.tls;
+package io.matriarch.keys.internal;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,46 +14,50 @@ import java.util.Collections;
 import java.util.Date;
 import java.util.Enumeration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A read-only copy of the private keys in a key store, which are decrypted once. The JDK's PKIX key manager reads the key from its store
- * for every handshake. PKCS #12 would run 10,000 rounds of PBKDF2 each time, which costs more than the handshake itself.
+ * A read-only key store with private keys that are not encrypted in memory. The JDK's PKIX key manager reads the key from its store for
+ * every handshake. PKCS #12 would run 10,000 rounds of PBKDF2 each time, which costs more than the handshake itself.
  */
-final class DecryptedKeyStore extends KeyStoreSpi {
+public final class DecryptedKeyStore extends KeyStoreSpi {
     private final Map<String, Entry> entries = new LinkedHashMap<>();
+    private final long createdMillis = System.currentTimeMillis();
 
-    private static final class Entry {
-        /** Null if the key has another password than its store. {@link TlsSelfTest} reports that. */
-        private @Nullable Key key;
+    /** {@code key} is null if it has another password than its store. */
+    private record Entry(@Nullable Key key, List<? extends Certificate> chain) {}
 
-        private final Certificate[] chain;
-        private final Date created;
+    private DecryptedKeyStore() {}
 
-        Entry(KeyStore store, String alias, char[] password) throws GeneralSecurityException {
-            chain = store.getCertificateChain(alias);
-            created = store.getCreationDate(alias);
+    /** Returns a store with one key. */
+    static KeyStore of(Key key, List<? extends Certificate> chain) throws GeneralSecurityException, IOException {
+        DecryptedKeyStore keys = new DecryptedKeyStore();
+        keys.entries.put("key", new Entry(key, chain));
+        return keys.open();
+    }
+
+    /** Copies the entries {@code aliases}, each of which must have a certificate chain. A key with another password becomes null. */
+    public static KeyStore of(KeyStore store, Iterable<String> aliases, char[] password)
+            throws GeneralSecurityException, IOException {
+        DecryptedKeyStore keys = new DecryptedKeyStore();
+        for (String alias : aliases) {
+            Key key;
             try {
                 key = store.getKey(alias, password);
             } catch (UnrecoverableKeyException e) {
                 key = null;
             }
+            keys.entries.put(alias, new Entry(key, List.of(store.getCertificateChain(alias))));
         }
+        return keys.open();
     }
 
-    private DecryptedKeyStore() {}
-
-    /** Copies the entries {@code aliases}, each of which must have a certificate chain. */
-    static KeyStore of(KeyStore store, Iterable<String> aliases, char[] password)
-            throws GeneralSecurityException, IOException {
-        DecryptedKeyStore keys = new DecryptedKeyStore();
-        for (String alias : aliases) {
-            keys.entries.put(alias, new Entry(store, alias, password));
-        }
-        KeyStore copy = new KeyStore(keys, store.getProvider(), store.getType()) {};
-        copy.load(null, null);
-        return copy;
+    private KeyStore open() throws GeneralSecurityException, IOException {
+        KeyStore store = new KeyStore(this, null, "decrypted") {};
+        store.load(null, null);
+        return store;
     }
 
     @Override
@@ -65,19 +69,18 @@ final class DecryptedKeyStore extends KeyStoreSpi {
     @Override
     public Certificate @Nullable [] engineGetCertificateChain(String alias) {
         Entry entry = entries.get(alias);
-        return entry == null ? null : entry.chain.clone();
+        return entry == null ? null : entry.chain.toArray(new Certificate[0]);
     }
 
     @Override
     public @Nullable Certificate engineGetCertificate(String alias) {
         Entry entry = entries.get(alias);
-        return entry == null ? null : entry.chain[0];
+        return entry == null ? null : entry.chain.get(0);
     }
 
     @Override
     public @Nullable Date engineGetCreationDate(String alias) {
-        Entry entry = entries.get(alias);
-        return entry == null ? null : entry.created;
+        return entries.containsKey(alias) ? new Date(createdMillis) : null;
     }
 
     @Override
