@@ -53,6 +53,13 @@ final class JobHistory {
         boolean isMissing() {
             return version == MISSING;
         }
+
+        /** Whether the runs with this stat are unchanged, and have no reports. */
+        boolean isCurrentAt(Stat stat) {
+            return stat.getVersion() == version
+                    && stat.getMtime() == writtenAt.toEpochMilli()
+                    && stat.getNumChildren() == 0;
+        }
     }
 
     /**

@@ -7,8 +7,8 @@ import io.matriarch.candidate.Schedule;
 import io.matriarch.candidate.ScheduledJob;
 import io.matriarch.candidate.internal.blocking.BlockingRequests;
 import io.matriarch.candidate.internal.blocking.TimeLimit;
+import io.matriarch.candidate.internal.concurrent.Continuation;
 import io.matriarch.candidate.internal.concurrent.Deadline;
-import io.matriarch.candidate.internal.session.ChangeSignal;
 import io.matriarch.candidate.internal.session.Problems;
 import io.matriarch.candidate.internal.session.Session;
 import io.matriarch.candidate.internal.znode.JobControl;
@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
  * commit, so no time is started twice.
  */
 final class JobRunner implements CandidacyBuilder.Task {
-    /** The wall clock can jump, so it is read again at least this often. */
-    private static final long RECHECK_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /** An idle leader continues this long before a time, so that the interval of the alarms does not delay the run. */
+    private static final Duration WAKE_EARLY = JobAlarms.INTERVAL.multipliedBy(2);
 
     private final Session session;
     private final String path;
@@ -148,23 +148,54 @@ final class JobRunner implements CandidacyBuilder.Task {
     }
 
     @Override
-    public void lead(Leadership leadership) throws InterruptedException {
+    public void lead(Leadership leadership) throws Exception {
+        Optional<Continuation> rest = begin(leadership);
+        while (rest.isPresent()) {
+            try {
+                TimeLimit.await(rest.get().ready(), Long.MAX_VALUE);
+            } catch (InterruptedException e) {
+                rest.get().cancel().run();
+                throw e;
+            }
+            rest = rest.get().next().run();
+        }
+    }
+
+    private Optional<Continuation> begin(Leadership leadership) throws InterruptedException {
         Instant leadingSince = clock.instant();
         if (!awaitOwnRun()) {
-            return;
+            return Optional.empty();
         }
-        try (ChangeSignal signal = new ChangeSignal(session)) {
+        JobSignal signal = new JobSignal(session, path);
+        return perform(leadership, signal, () -> {
             new ReservationWait(session, path, history).await(leadership, signal);
-            if (leadership.isCurrent()) {
-                new Term(leadership, signal, leadingSince).run();
-            }
+            return leadership.isCurrent() ? new Term(leadership, signal, leadingSince).begin() : Optional.empty();
+        });
+    }
+
+    /** A part of a term, up to its end or until the job is idle. */
+    private interface Stage {
+        Optional<Continuation> run() throws KeeperException, InterruptedException;
+    }
+
+    /** Reports a failure of the stage, and closes the signal unless the term continues. */
+    private Optional<Continuation> perform(Leadership leadership, JobSignal signal, Stage stage)
+            throws InterruptedException {
+        Optional<Continuation> rest = Optional.empty();
+        try {
+            rest = stage.run();
         } catch (KeeperException e) {
             problem.failed(e.code(), "running the job at " + path + ": " + ResultCodes.text(e.code()));
         } catch (RuntimeException e) { // an invalid history, or a schedule that throws
             if (leadership.isCurrent()) { // else the session was closed
                 problem.failed(KeeperException.Code.SYSTEMERROR, "running the job at " + path + ": " + e);
             }
+        } finally {
+            if (rest.isEmpty()) {
+                signal.close();
+            }
         }
+        return rest;
     }
 
     /** Waits for a run that has outlasted an earlier leadership. Returns false if it is stuck, and others should lead. */
@@ -181,21 +212,25 @@ final class JobRunner implements CandidacyBuilder.Task {
         return true;
     }
 
-    /** The work of one leadership. */
+    /** @param controls the children of the job's path, among them the znodes of {@link JobControl} */
+    private record View(JobHistory.Snapshot stored, List<String> controls) {}
+
+    /** The work of one leadership. Used by one thread at a time. */
     private final class Term {
         private final Leadership leadership;
-        private final ChangeSignal signal;
+        private final JobSignal signal;
         private final JobPlanner planner;
         private final JobPlanner.Failover failover;
         private final JobHistory.Origin origin;
         private Instant first;
         private Instant idleSince;
         private JobPosition position;
+        private boolean wasMissing;
 
         /** The times that the next write drops. They are reported after it, so that only one leader counts them. */
         private DroppedTimes.@Nullable Range unstored;
 
-        Term(Leadership leadership, ChangeSignal signal, Instant leadingSince)
+        Term(Leadership leadership, JobSignal signal, Instant leadingSince)
                 throws KeeperException, InterruptedException {
             this.leadership = leadership;
             this.signal = signal;
@@ -210,16 +245,19 @@ final class JobRunner implements CandidacyBuilder.Task {
             this.position = planner.at(first);
         }
 
-        /** Returns when a write fails, or the job is being closed. */
-        void run() throws KeeperException, InterruptedException {
+        Optional<Continuation> begin() throws KeeperException, InterruptedException {
             if (!takeOver(history.read(null))) {
-                return;
+                return Optional.empty();
             }
             problem.clear();
-            JobHistory.Snapshot stored = history.read(signal.scope());
-            List<String> controls = readControls();
-            boolean wasMissing = false;
+            return run(read());
+        }
+
+        /** Returns the rest of the term when the job is idle. Returns nothing when a write fails, or the job is being closed. */
+        private Optional<Continuation> run(View initial) throws KeeperException, InterruptedException {
+            View view = initial;
             while (leadership.isCurrent()) {
+                JobHistory.Snapshot stored = view.stored();
                 Instant now = clock.instant();
                 // Either may come from a clock that was ahead.
                 first = first.isAfter(now) ? now : first;
@@ -238,7 +276,7 @@ final class JobRunner implements CandidacyBuilder.Task {
                 JobPosition current = planner.at(position.from());
                 boolean hasGainedTime = current.next().isBefore(position.unscheduledUntil(now));
                 position = hasGainedTime ? current : position;
-                boolean isPaused = controls.contains(JobControl.PAUSED);
+                boolean isPaused = view.controls().contains(JobControl.PAUSED);
                 boolean isBehind = !current.next().isAfter(now);
                 // The skipped times are stored, so that no later leader takes them for missed ones.
                 boolean isSkipping = isBehind && skip(current.next(), isPaused, now);
@@ -247,12 +285,12 @@ final class JobRunner implements CandidacyBuilder.Task {
                         || !runs.equals(stored.runs())
                         || !stored.reports().isEmpty()) {
                     if (write(stored, runs).isEmpty()) {
-                        return;
+                        break;
                     }
                 } else {
                     Instant due =
                             isPaused ? planner.at(now).next() : planner.next(runs, position, failover, idleSince, now);
-                    boolean isManual = due.isAfter(now) && controls.contains(JobControl.RUN_NOW);
+                    boolean isManual = due.isAfter(now) && view.controls().contains(JobControl.RUN_NOW);
                     // A run settles all earlier times, so it must precede a backlog that waits for the resume.
                     Instant manual = JobPlanner.manualTime(position, isPaused && isBehind ? position.from() : now);
                     unstored = isPaused
@@ -261,19 +299,55 @@ final class JobRunner implements CandidacyBuilder.Task {
                     if (due.isAfter(now) && unstored != null) {
                         position = planner.at(unstored.last());
                         if (write(stored, runs).isEmpty()) {
-                            return;
+                            break;
                         }
                     } else if (due.isAfter(now) && !isManual) {
-                        if (!signal.await(Math.min(RECHECK_NANOS, Deadline.nanos(Duration.between(now, due))))) {
+                        Instant wakeAt = wakeTime(current, due, now);
+                        if (wakeAt.isAfter(now) && dependsOnlyOnClock(stored, now)) {
+                            return Optional.of(idleBetween(now, wakeAt, view));
+                        }
+                        long dueNanos = Deadline.nanos(Duration.between(now, due));
+                        if (!signal.await(Math.min(JobAlarms.INTERVAL.toNanos(), dueNanos))) {
                             continue;
                         }
                     } else if (!runOnce(stored, isManual ? manual : due, isManual)) {
-                        return;
+                        break;
                     }
                 }
-                stored = history.read(signal.scope());
-                controls = readControls();
+                view = read();
             }
+            return Optional.empty();
+        }
+
+        /** Returns a time shortly before the next one that must be run, skipped or dropped. */
+        private static Instant wakeTime(JobPosition current, Instant due, Instant now) {
+            Instant next = current.next();
+            return (next.isAfter(now) && next.isBefore(due) ? next : due).minus(WAKE_EARLY);
+        }
+
+        /**
+         * Whether the plan holds until its next time, unless a znode changes or the clock is set back. The application's own schedule may
+         * gain a time at any moment. A run in the future, from a clock that was ahead, is judged again as the clock advances.
+         */
+        private boolean dependsOnlyOnClock(JobHistory.Snapshot stored, Instant now) {
+            return (planner.schedule() instanceof FixedRate || planner.schedule() instanceof ZonedSchedule)
+                    && known.complete(path, stored.runs(), now, Instant.MAX).stream()
+                            .noneMatch(run -> run.due().isAfter(now.plus(JobPlanner.CLOCK_TOLERANCE)));
+        }
+
+        private Continuation idleBetween(Instant now, Instant wakeAt, View view) {
+            JobAlarms alarms = JobAlarms.of(session);
+            CompletableFuture<Void> alarm = alarms.set(clock, now, wakeAt);
+            return new Continuation(
+                    CompletableFuture.anyOf(alarm, signal.whenChanged()),
+                    () -> {
+                        alarms.remove(alarm);
+                        return perform(leadership, signal, () -> run(signal.await(0) ? read() : view));
+                    },
+                    () -> {
+                        alarms.remove(alarm);
+                        signal.close();
+                    });
         }
 
         /** Skips the times of a pause, given that {@code next} is due. Returns whether there is a change to store. */
@@ -300,9 +374,12 @@ final class JobRunner implements CandidacyBuilder.Task {
             return hasNewTime;
         }
 
-        /** Lists and watches the znodes of {@link JobControl}. */
-        private List<String> readControls() throws KeeperException, InterruptedException {
-            return calls.children(path, signal.scope()).orElse(List.of());
+        /** Reads and watches the history and the controls. */
+        private View read() throws KeeperException, InterruptedException {
+            JobHistory.Snapshot stored = history.read(signal.scope());
+            List<String> controls = calls.children(path, signal.scope()).orElse(List.of());
+            signal.expect(stored, controls);
+            return new View(stored, controls);
         }
 
         /** Finds this leader's position and stores it, so that the next leader knows which times were scheduled. */

@@ -4,7 +4,6 @@ import io.matriarch.candidate.JobRun;
 import io.matriarch.candidate.Leadership;
 import io.matriarch.candidate.Problem;
 import io.matriarch.candidate.internal.blocking.BlockingRequests;
-import io.matriarch.candidate.internal.session.ChangeSignal;
 import io.matriarch.candidate.internal.session.Problems;
 import io.matriarch.candidate.internal.session.Session;
 import java.time.Instant;
@@ -42,7 +41,7 @@ final class ReservationWait {
     }
 
     /** Returns when no earlier run can be in progress, or the leadership has ended. */
-    void await(Leadership leadership, ChangeSignal signal) throws KeeperException, InterruptedException {
+    void await(Leadership leadership, JobSignal signal) throws KeeperException, InterruptedException {
         try {
             poll(leadership, signal);
         } finally {
@@ -50,7 +49,7 @@ final class ReservationWait {
         }
     }
 
-    private void poll(Leadership leadership, ChangeSignal signal) throws KeeperException, InterruptedException {
+    private void poll(Leadership leadership, JobSignal signal) throws KeeperException, InterruptedException {
         String reserved = Reservation.pathOf(path);
         while (leadership.isCurrent()) {
             BlockingRequests.Znode znode = calls.read(reserved).orElse(null);

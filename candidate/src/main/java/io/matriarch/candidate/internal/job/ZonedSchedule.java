@@ -3,7 +3,7 @@ package io.matriarch.candidate.internal.job;
 import io.matriarch.candidate.Schedule;
 import java.time.ZoneId;
 
-/** A schedule of local times. A job stores its zone; see {@link JobZone}. */
+/** A schedule of local times. Its times never change. A job stores its zone; see {@link JobZone}. */
 public interface ZonedSchedule extends Schedule {
     ZoneId zone();
 
