@@ -24,8 +24,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A candidate creates the parent znodes and its {@linkplain OwnZnode own znode}, and lists the candidates (CLIENT-20.1). If it is first,
  * it reads and confirms its znode, and leads ({@link Tenure}). Otherwise it watches its predecessor. After any later event it lists again.
- * It never recovers by deleting and recreating its znode, because two candidates that do so can livelock. The one exception is its move behind
- * {@link ForeignZnodes}, whose owners never move in return.
+ * A lock can do all that in one round trip ({@link Pipelining}).
+ *
+ * <p>A candidate never recovers by deleting and recreating its znode, because two candidates that do so can livelock. The one exception is
+ * its move behind {@link ForeignZnodes}, whose owners never move in return.
  *
  * <p>A leadership expires unless it is confirmed. Its end is always reported before any effect that lets another candidate lead.
  */
@@ -66,6 +68,9 @@ final class Campaign {
 
     private int timeoutMillis;
     private long retryAtNanos = Deadline.NEVER;
+
+    /** The time at which the last {@link CampaignEffect.CreateAndList} was requested. */
+    private long createSentNanos;
 
     /** The time at which a candidate that resigned rejoins, or NEVER if it is not pausing. */
     private long restUntilNanos = Deadline.NEVER;
@@ -112,14 +117,22 @@ final class Campaign {
                 close();
             }
         }
+        for (CampaignEffect effect : outbox.effects()) {
+            if (effect instanceof CampaignEffect.CreateAndList) {
+                createSentNanos = now;
+            }
+        }
         return outbox.effects();
     }
 
     /** The monotonic time at which TimePassed is due, or {@link Deadline#NEVER}. */
     long deadlineNanos() {
-        return isFinished
-                ? Deadline.NEVER
-                : Deadline.earlier(Deadline.earlier(retryAtNanos, restUntilNanos), tenure.deadlineNanos(isConnected));
+        if (isFinished) {
+            return Deadline.NEVER;
+        }
+        long nanos =
+                Deadline.earlier(Deadline.earlier(retryAtNanos, restUntilNanos), tenure.deadlineNanos(isConnected));
+        return isConnected ? Deadline.earlier(nanos, position.deadlineNanos()) : nanos;
     }
 
     /** Whether the candidacy has ended. All later events are ignored. */
@@ -165,8 +178,13 @@ final class Campaign {
             timeoutMillis = event.timeoutMillis();
             isConnected = true;
             outbox.notifyListener(new CandidacyEvent.Connected(sessionId));
-            // A create whose reply was lost may still be in flight at the ensemble's leader, so the list needs a sync.
-            list(own.isUncertain());
+            if (own.canSkipList() && restUntilNanos == Deadline.NEVER) {
+                own.create();
+            } else {
+                // A create whose reply was lost may still be in flight at the ensemble's leader, so the list needs a
+                // sync.
+                list(own.isUncertain());
+            }
         }
 
         @Override
@@ -213,6 +231,21 @@ final class Campaign {
         @Override
         public void on(CampaignEvent.NodeCreated event) {
             own.created(event.code(), event.path(), sessionId);
+            if (own.isPipelined()) {
+                if (event.code() == Code.OK) {
+                    if (event.ephemeralOwner() == sessionId) {
+                        tenure.created(own.path(), event.czxid(), createSentNanos);
+                    }
+                    return; // the list is in flight
+                }
+                // The list has no sync, so it cannot show whether a create without a reply was applied.
+                outbox.ignorePendingReplies();
+                if (event.code() == Code.UNIMPLEMENTED) {
+                    own.pipeliningUnsupported();
+                    list(false);
+                    return;
+                }
+            }
             switch (event.code()) {
                 case OK -> list(false);
                 // The server may have deleted the empty container in the meantime.
@@ -241,6 +274,9 @@ final class Campaign {
 
         @Override
         public void on(CampaignEvent.Listed event) {
+            if (!event.isConfirmed()) {
+                tenure.forgetCreation();
+            }
             switch (event.code()) {
                 case OK -> found(event.names());
                 case NONODE -> missing(own::createWithParents);
@@ -368,6 +404,8 @@ final class Campaign {
                 if (settings.isPreemptible() && tenure.lease() != null) {
                     list(false);
                 }
+            } else if (isConnected) {
+                position.watchIfDue(now);
             }
         }
 

@@ -8,6 +8,7 @@ import io.matriarch.candidate.internal.session.WatchScope;
 import io.matriarch.candidate.internal.znode.ResultCodes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -31,6 +32,7 @@ final class CampaignClient {
     private final Consumer<CampaignEvent> events;
     private final ForeignZnodes queue;
     private final LeaseRenewals renewals;
+    private final Pipelining pipelining;
     private final WatchScope watches;
     private String watchedOwn = "";
     private String watchedPredecessor = "";
@@ -47,6 +49,7 @@ final class CampaignClient {
         this.keeper = session.keeper();
         this.queue = new ForeignZnodes(session.services().childLists(), settings);
         this.renewals = LeaseRenewals.of(session);
+        this.pipelining = Pipelining.of(session);
         this.parent = settings.parent();
         this.content = content;
         this.acl = acl;
@@ -106,6 +109,40 @@ final class CampaignClient {
                         (code, path, context, name) -> deliver(
                                 client,
                                 new CampaignEvent.NodeCreated(effect.generation(), ResultCodes.codeOf(code), name)));
+    }
+
+    void createAndList(CampaignEffect.CreateAndList effect) {
+        ZooKeeper client = keeper.client();
+        Requests.on(client)
+                .create(
+                        effect.pathPrefix(),
+                        content.forCreation(),
+                        acl,
+                        CreateMode.EPHEMERAL_SEQUENTIAL,
+                        (number, path, context, name, stat) -> {
+                            Code code = ResultCodes.codeOf(number);
+                            if (code == Code.UNIMPLEMENTED) {
+                                pipelining.disable();
+                            }
+                            deliver(
+                                    client,
+                                    new CampaignEvent.NodeCreated(
+                                            effect.generation(),
+                                            code,
+                                            name,
+                                            stat == null ? 0 : stat.getEphemeralOwner(),
+                                            stat == null ? 0 : stat.getCzxid()));
+                        });
+        AtomicBoolean isConfirmed = new AtomicBoolean();
+        if (pipelining.mayBeFree(queue.settings())) {
+            renewals.confirmInOrder(client, parent, () -> isConfirmed.set(true));
+        }
+        isWaiting = false;
+        queue.list(
+                client,
+                null,
+                (code, names) ->
+                        deliver(client, new CampaignEvent.Listed(effect.generation(), code, names, isConfirmed.get())));
     }
 
     void findOwn(CampaignEffect.FindOwn effect) {

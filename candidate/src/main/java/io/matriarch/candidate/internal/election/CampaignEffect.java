@@ -31,6 +31,17 @@ sealed interface CampaignEffect {
     }
 
     /**
+     * Creates the znode and lists the candidates in one round trip. The host may send a confirmation between the two. The replies are
+     * NodeCreated and then Listed.
+     */
+    record CreateAndList(int generation, String pathPrefix) implements Request {
+        @Override
+        public void performOn(Handler handler) {
+            handler.on(this);
+        }
+    }
+
+    /**
      * Lists the candidates without a watch. The reply is Listed.
      *
      * @param isAfterSync whether a sync must precede the list
@@ -145,6 +156,8 @@ sealed interface CampaignEffect {
         void on(CreateParent effect);
 
         void on(CreateNode effect);
+
+        void on(CreateAndList effect);
 
         void on(ListCandidates effect);
 

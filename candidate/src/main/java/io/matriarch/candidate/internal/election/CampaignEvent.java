@@ -43,7 +43,13 @@ sealed interface CampaignEvent {
         }
     }
 
-    record NodeCreated(int generation, Code code, @Nullable String path) implements Reply {
+    /** The result of a create. {@code ephemeralOwner} and {@code czxid} are 0 unless a {@link CampaignEffect.CreateAndList} succeeded. */
+    record NodeCreated(int generation, Code code, @Nullable String path, long ephemeralOwner, long czxid)
+            implements Reply {
+        NodeCreated(int generation, Code code, @Nullable String path) {
+            this(generation, code, path, 0, 0);
+        }
+
         @Override
         public void dispatchTo(Handler handler) {
             handler.on(this);
@@ -58,7 +64,12 @@ sealed interface CampaignEvent {
         }
     }
 
-    record Listed(int generation, Code code, List<String> names) implements Reply {
+    /** A list of the candidates. {@code isConfirmed} means that the confirmation of a {@link CampaignEffect.CreateAndList} committed. */
+    record Listed(int generation, Code code, List<String> names, boolean isConfirmed) implements Reply {
+        Listed(int generation, Code code, List<String> names) {
+            this(generation, code, names, false);
+        }
+
         @Override
         public void dispatchTo(Handler handler) {
             handler.on(this);

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param blocks matches the earlier candidates that keep this one from leading; in an election, all
  * @param chroot the chroot of the session, or an empty string
  * @param process appears in the name of the znode, unless it is null
+ * @param isPipelined whether the candidate joins in one round trip; see {@link Pipelining}
  */
 public record CampaignSettings(
         String parent,
@@ -27,7 +28,8 @@ public record CampaignSettings(
         boolean isSessionOwn,
         Predicate<String> blocks,
         String chroot,
-        @Nullable ProcessIdentity process) {
+        @Nullable ProcessIdentity process,
+        boolean isPipelined) {
     /** Makes every earlier candidate block this one. */
     public static final Predicate<String> ALL = name -> true;
 
@@ -39,7 +41,7 @@ public record CampaignSettings(
             CampaignGoal goal,
             boolean isSessionOwn,
             Predicate<String> blocks) {
-        this(parent, naming, priority, isPreemptible, goal, isSessionOwn, blocks, "", null);
+        this(parent, naming, priority, isPreemptible, goal, isSessionOwn, blocks, "", null, false);
     }
 
     /** Whether the owner of the contender {@code name} would lead at the same time as this candidate. */

@@ -452,6 +452,11 @@ public final class Candidate implements AutoCloseable {
         }
 
         @Override
+        public void on(CampaignEffect.CreateAndList effect) {
+            client.createAndList(effect);
+        }
+
+        @Override
         public void on(CampaignEffect.FindOwn effect) {
             client.findOwn(effect);
         }

@@ -242,7 +242,10 @@ public final class CandidateOptions {
                 isSessionOwn,
                 blocks,
                 session.chroot(),
-                isOperable ? ProcessIdentity.current() : null);
+                isOperable ? ProcessIdentity.current() : null,
+                goal == CampaignGoal.LEAD_ONCE
+                        && naming.isProtected()
+                        && Pipelining.of(session).isPossible(path, acl == null ? session.acl() : acl));
     }
 
     public boolean hasTask() {

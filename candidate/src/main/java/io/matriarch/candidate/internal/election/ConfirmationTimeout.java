@@ -41,6 +41,11 @@ final class ConfirmationTimeout implements SessionListener {
 
     private long previousWaitNanos;
 
+    /** The client of the last committed confirmation, and the latest end of its leases. Guarded by this instance. */
+    private @Nullable ZooKeeper lastConfirmed;
+
+    private long leasesEndNanos;
+
     ConfirmationTimeout(Session session) {
         this.session = session;
     }
@@ -59,6 +64,17 @@ final class ConfirmationTimeout implements SessionListener {
             confirmation.schedule(Math.max(intervalNanos / 2, Math.min(2 * previousWaitNanos, 2 * intervalNanos)));
         }
         return confirmation;
+    }
+
+    /** Notifies the client of a committed confirmation, so that it reconnects in time. Any thread may call this. */
+    synchronized void committed(ZooKeeper client, long sentNanos) {
+        long endNanos = Lease.endNanos(sentNanos, client.getSessionTimeout());
+        if (client instanceof LeaseAwareClient aware) {
+            // A renewal can overtake a confirmation that was sent with a create.
+            leasesEndNanos = client == lastConfirmed && leasesEndNanos - endNanos > 0 ? leasesEndNanos : endNanos;
+            lastConfirmed = client;
+            aware.leasesEndAt(leasesEndNanos);
+        }
     }
 
     @Override
@@ -121,7 +137,7 @@ final class ConfirmationTimeout implements SessionListener {
         /** Call on the client's event thread. */
         void answered(Code code) {
             if (code == Code.OK) {
-                client.leasesEndAt(Lease.endNanos(sentNanos, client.getSessionTimeout()));
+                committed(client, sentNanos);
                 Optional.ofNullable(otherServer).ifPresent(SharedProbe.Subscription::outdateResults);
             }
             session.keeper().urgently(() -> {

@@ -12,7 +12,7 @@ import org.apache.zookeeper.ZooKeeper;
 /** Reports the lists of {@link Rivals} during one leadership, with a pause after each list. Used on the session's thread. */
 final class LeaderWatch {
     /** A shorter leadership costs no request. It would be over before the leader could react to a rival. */
-    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+    static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
     /** Extends the pause after a long list, so that a leader reads at most 1,000 names a second. */
     private static final long PAUSE_PER_NAME_NANOS = TimeUnit.MILLISECONDS.toNanos(1);

@@ -28,6 +28,9 @@ final class OwnZnode {
     /** Whether a create was sent whose outcome is unknown. */
     private boolean isCreateUncertain;
 
+    private boolean isPipelined;
+    private boolean hasSentCreate;
+
     private @Nullable String name;
     private boolean isSequenceWarned;
 
@@ -36,6 +39,7 @@ final class OwnZnode {
         this.settings = settings;
         this.ids = ids;
         this.outbox = outbox;
+        this.isPipelined = settings.isPipelined();
         this.parents = new ParentPath(settings.parent(), settings.naming().hasContainerParent());
         this.prefix = settings.naming().prefix(ids.get(), settings.priority(), settings.process());
     }
@@ -117,7 +121,25 @@ final class OwnZnode {
 
     void create() {
         isCreateUncertain = true;
-        outbox.request(generation -> new CampaignEffect.CreateNode(generation, pathPrefix()));
+        hasSentCreate = true;
+        outbox.request(generation -> isPipelined
+                ? new CampaignEffect.CreateAndList(generation, pathPrefix())
+                : new CampaignEffect.CreateNode(generation, pathPrefix()));
+    }
+
+    /** Whether a list follows each create without waiting for its reply. */
+    boolean isPipelined() {
+        return isPipelined;
+    }
+
+    /** Whether the znode may be created without a list first. No list can find a znode that was never requested. */
+    boolean canSkipList() {
+        return isPipelined && !hasSentCreate;
+    }
+
+    /** Falls back to the plain create of a server older than 3.5. */
+    void pipeliningUnsupported() {
+        isPipelined = false;
     }
 
     /** Records the result of the create. {@code path} is set only for OK. */

@@ -1,6 +1,7 @@
 package io.matriarch.candidate.internal.election;
 
 import io.matriarch.candidate.EndReason;
+import io.matriarch.candidate.internal.concurrent.Deadline;
 import io.matriarch.candidate.internal.znode.Contenders;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,9 @@ final class QueuePosition {
     private final Outbox outbox;
     private final Tenure tenure;
     private @Nullable String watchedPath;
+
+    /** The time at which the watch on {@link #watchedPath} is set, or NEVER if it has been requested. */
+    private long watchAtNanos = Deadline.NEVER;
 
     QueuePosition(CampaignSettings settings, Outbox outbox, Tenure tenure) {
         this.settings = settings;
@@ -40,6 +44,21 @@ final class QueuePosition {
     /** Ignores further changes to the watched znode. */
     void leave() {
         watchedPath = null;
+        watchAtNanos = Deadline.NEVER;
+    }
+
+    /** The time at which {@link #watchIfDue} has work, or {@link Deadline#NEVER}. */
+    long deadlineNanos() {
+        return watchAtNanos;
+    }
+
+    /** Sets the watch that a lock has put off. */
+    void watchIfDue(long now) {
+        String path = watchedPath;
+        if (path != null && Deadline.isDue(watchAtNanos, now)) {
+            watchAtNanos = Deadline.NEVER;
+            outbox.request(generation -> new CampaignEffect.ReadOwnNode(generation, path));
+        }
     }
 
     /** Acts on a new list: waits for a predecessor, yields to a higher priority, or starts to lead. */
@@ -57,6 +76,11 @@ final class QueuePosition {
         } else {
             String path = pathOf(name);
             watchedPath = path;
+            if (tenure.grantOnCreation(path, now, sessionId, timeoutMillis)) {
+                // The read would only set the watch. Like the one for rivals, it is of no use to a shorter lock.
+                watchAtNanos = now + LeaderWatch.PAUSE_NANOS;
+                return;
+            }
             if (tenure.hasRead(path)) {
                 // Done first, because this is the critical path of a failover.
                 tenure.becomeEligible(now, sessionId, timeoutMillis);

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * time at which the confirmation was sent, so a slow reply or a paused process never extends it.
  * </ul>
  *
- * <p>The confirmation may be older than the list, so the next candidate in the queue can have one ready ({@link #prepare}).
+ * <p>The confirmation may be older than the list, so the next candidate in the queue can have one ready ({@link #prepare}). A lock can send
+ * the first one with its create ({@link #grantOnCreation}).
  */
 final class Tenure {
     private final Outbox outbox;
@@ -47,6 +48,11 @@ final class Tenure {
     private String confirmedPath = "";
 
     private long confirmedUntilNanos;
+
+    /** The create that directly preceded the list in flight, or null. */
+    private @Nullable Creation creation;
+
+    private record Creation(String path, long czxid, long sentNanos) {}
 
     /** Creates a tenure without a lease. Leases check their expiry against {@code clock}, in monotonic nanoseconds. */
     Tenure(Outbox outbox, LongSupplier clock) {
@@ -85,6 +91,34 @@ final class Tenure {
         }
     }
 
+    /** Records that this session has created the znode {@code path}. That counts only for the list that was sent with the create. */
+    void created(String path, long czxid, long sentNanos) {
+        creation = new Creation(path, czxid, sentNanos);
+    }
+
+    /** Discards the create, because no confirmation was committed with it. */
+    void forgetCreation() {
+        creation = null;
+    }
+
+    /**
+     * Grants a lease on the confirmation that was sent with the create of {@code path}, which is first. Returns false if there is no such
+     * confirmation, or its renewal would be overdue.
+     */
+    boolean grantOnCreation(String path, long now, long sessionId, int timeoutMillis) {
+        Creation recent = creation;
+        creation = null;
+        long renewalNanos = Lease.renewalNanos(timeoutMillis);
+        if (recent == null || lease != null || !recent.path.equals(path) || now - recent.sentNanos >= renewalNanos) {
+            return false;
+        }
+        read(path, recent.czxid);
+        isEligible = true;
+        grant(Lease.endNanos(recent.sentNanos, timeoutMillis), sessionId, timeoutMillis);
+        confirmAtNanos = nextMultiple(recent.sentNanos, renewalNanos);
+        return true;
+    }
+
     /** Whether there is neither a lease nor a confirmation in flight that could grant one. */
     boolean isStranded() {
         return lease == null && !isAwaitingReply;
@@ -96,6 +130,7 @@ final class Tenure {
     }
 
     void becomeIneligible() {
+        creation = null;
         isEligible = false;
         isPreparing = false;
     }
@@ -154,6 +189,7 @@ final class Tenure {
 
     /** Discards the confirmation in flight and the prepared one. A lease is granted only on a confirmation over the current connection. */
     void disconnected() {
+        creation = null;
         isAwaitingReply = false;
         confirmedPath = "";
     }

@@ -46,7 +46,11 @@ public final class ChildLists {
     private final Map<String, Size> sizes = new LinkedHashMap<>(16, 0.75f, true);
 
     /** The last observation of a list. For one that is too large, {@code bytes} is {@link Integer#MAX_VALUE}. */
-    private record Size(int count, int bytes, int losses, long atNanos, long trustNanos) {}
+    private record Size(int count, int bytes, int losses, long atNanos, long trustNanos) {
+        boolean fits(int limit) {
+            return losses == 0 && bytes < limit / 4;
+        }
+    }
 
     /** @param clients makes the temporary sessions */
     ChildLists(SessionKeeper.ClientFactory clients, Executor threads, LongSupplier nanoClock) {
@@ -92,6 +96,27 @@ public final class ChildLists {
         new Listing(client, path, null, then).counted(count);
     }
 
+    /** Whether the last list of {@code path} was answered, and was far below the client's limit. */
+    public boolean isKnownToFit(ZooKeeper client, String path) {
+        Size known = sizeOf(path);
+        return known != null && known.fits(limitOf(client));
+    }
+
+    /** The number of children in the last list of {@code path}, or 0 if that is unknown. */
+    public int lastCount(String path) {
+        Size known = sizeOf(path);
+        return known == null ? 0 : known.count;
+    }
+
+    private static int limitOf(ZooKeeper client) {
+        return client.getClientConfig()
+                .getInt(ZKClientConfig.JUTE_MAXBUFFER, ZKClientConfig.CLIENT_MAX_PACKET_LENGTH_DEFAULT);
+    }
+
+    private synchronized void forget(String path) {
+        sizes.remove(path);
+    }
+
     private synchronized @Nullable Size sizeOf(String path) {
         return sizes.get(path);
     }
@@ -124,13 +149,12 @@ public final class ChildLists {
             this.path = path;
             this.scope = scope;
             this.then = then;
-            this.limit = client.getClientConfig()
-                    .getInt(ZKClientConfig.JUTE_MAXBUFFER, ZKClientConfig.CLIENT_MAX_PACKET_LENGTH_DEFAULT);
+            this.limit = limitOf(client);
         }
 
         void start(boolean trustsOldSize) {
             Size known = sizeOf(path);
-            if (known != null && known.losses == 0 && known.bytes < limit / 4 && (trustsOldSize || isRecent(known))) {
+            if (known != null && known.fits(limit) && (trustsOldSize || isRecent(known))) {
                 send();
                 return;
             }
@@ -238,6 +262,8 @@ public final class ChildLists {
             List<String> found = names == null ? List.of() : names;
             if (code == Code.OK || code == Code.NONODE) {
                 remember(path, found.size(), Limits.listBytes(found), 0, TRUST_NANOS);
+            } else if (code == Code.NOAUTH) {
+                forget(path);
             }
             then.accept(code, found);
         }

@@ -52,7 +52,8 @@ class CampaignTest extends CampaignSteps {
                 true,
                 CampaignSettings.ALL,
                 "/no/such",
-                null));
+                null,
+                false));
         step(lost, new CampaignEvent.Connected(SESSION, TIMEOUT));
         step(lost, new CampaignEvent.Listed(generation, Code.NONODE, List.of()));
         String why = "creating /race: the chroot of the connect string does not exist: create /no/such first";

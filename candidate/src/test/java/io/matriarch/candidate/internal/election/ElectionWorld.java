@@ -45,7 +45,8 @@ final class ElectionWorld {
 
     private record Node(long czxid, long session) {}
 
-    private record Request(CampaignEffect effect) {}
+    /** @param isJoin whether the request is part of a {@link CampaignEffect.CreateAndList} */
+    private record Request(CampaignEffect effect, boolean isJoin) {}
 
     private final List<Candidate> candidates = new ArrayList<>();
     private final TreeMap<String, Node> nodes = new TreeMap<>();
@@ -55,6 +56,7 @@ final class ElectionWorld {
     private final boolean isCoarse;
     private final boolean hasHandovers;
     private final Witnesses witnesses;
+    private final boolean hasLocks;
 
     private long nowNanos = 1;
     private long sequence;
@@ -63,6 +65,7 @@ final class ElectionWorld {
     private long highestToken;
     private int grants;
     private int readyGrants;
+    private int pipelinedGrants;
 
     /**
      * @param shortestLifeMillis how long after a session's last sign of life it may expire at the earliest
@@ -78,6 +81,19 @@ final class ElectionWorld {
             boolean isCoarse,
             boolean hasHandovers,
             Witnesses witnesses) {
+        this(candidates, shortestLifeMillis, tickMillis, isCoarse, hasHandovers, witnesses, false);
+    }
+
+    /** @param hasLocks whether each candidate acquires one lock after another, with {@link Pipelining} */
+    ElectionWorld(
+            int candidates,
+            long shortestLifeMillis,
+            long tickMillis,
+            boolean isCoarse,
+            boolean hasHandovers,
+            Witnesses witnesses,
+            boolean hasLocks) {
+        this.hasLocks = hasLocks;
         this.witnesses = witnesses;
         this.isCoarse = isCoarse;
         this.hasHandovers = hasHandovers;
@@ -95,6 +111,11 @@ final class ElectionWorld {
     /** Grants that waited for no confirmation, because one was ready. */
     int readyGrants() {
         return readyGrants;
+    }
+
+    /** Grants in the round trip of the create. */
+    int pipelinedGrants() {
+        return pipelinedGrants;
     }
 
     /** All that can happen now, always in the same order. */
@@ -167,6 +188,9 @@ final class ElectionWorld {
         private boolean isConnected;
         private boolean isPaused;
 
+        /** Whether the confirmation of the last {@link CampaignEffect.CreateAndList} was committed. */
+        private boolean isJoinConfirmed;
+
         /** The session ended, and the process has not heard of it yet; it opens another once it has. */
         private boolean isExpiryPending;
 
@@ -181,10 +205,13 @@ final class ElectionWorld {
                             "/race",
                             ZnodeNaming.CANDIDATE,
                             hasHandovers ? number : 0,
-                            number == 1,
-                            CampaignGoal.LEAD,
+                            number == 1 && !hasLocks,
+                            hasLocks ? CampaignGoal.LEAD_ONCE : CampaignGoal.LEAD,
                             false,
-                            CampaignSettings.ALL),
+                            CampaignSettings.ALL,
+                            "",
+                            null,
+                            hasLocks),
                     () -> new UUID(number, ++uuids),
                     () -> nowNanos);
         }
@@ -275,7 +302,7 @@ final class ElectionWorld {
         private void cutOff() {
             isConnected = false;
             for (Request request : inFlight) {
-                CampaignEvent lost = answer(request.effect(), Code.CONNECTIONLOSS);
+                CampaignEvent lost = answer(request, Code.CONNECTIONLOSS);
                 if (lost != null) {
                     arrived.add(lost);
                 }
@@ -331,10 +358,29 @@ final class ElectionWorld {
                     if (tell.event() instanceof CandidacyEvent.Leading leading) {
                         granted(leading.leadership());
                         readyGrants += event instanceof CampaignEvent.Confirmed ? 0 : 1;
+                        pipelinedGrants += event instanceof CampaignEvent.Listed list && list.isConfirmed() ? 1 : 0;
                     }
+                } else if (effect instanceof CampaignEffect.CreateAndList e) {
+                    send(new Request(new CampaignEffect.CreateNode(e.generation(), e.pathPrefix()), true));
+                    send(new Request(new CampaignEffect.Confirm(e.generation(), "/race"), true));
+                    send(new Request(new CampaignEffect.ListCandidates(e.generation(), false), true));
                 } else if (!(effect instanceof CampaignEffect.Finish)) {
-                    send(effect);
+                    send(new Request(effect, false));
                 }
+            }
+            if (hasLocks && campaign.isFinished()) {
+                startNextLock();
+            }
+        }
+
+        /** The new campaign gets none of the replies to the old one. */
+        private void startNextLock() {
+            campaign = newCampaign();
+            inFlight.clear();
+            arrived.clear();
+            isExpiryPending = false;
+            if (isConnected) {
+                arrived.add(new CampaignEvent.Connected(session, TIMEOUT_MILLIS));
             }
         }
 
@@ -346,12 +392,12 @@ final class ElectionWorld {
             highestToken = leadership.fencingToken();
         }
 
-        private void send(CampaignEffect effect) {
+        private void send(Request request) {
             if (isConnected) {
-                inFlight.add(new Request(effect));
+                inFlight.add(request);
                 return;
             }
-            CampaignEvent lost = answer(effect, Code.CONNECTIONLOSS);
+            CampaignEvent lost = answer(request, Code.CONNECTIONLOSS);
             if (lost != null) {
                 arrived.add(lost);
             }
@@ -359,14 +405,28 @@ final class ElectionWorld {
 
         /** The first request in flight reaches the ensemble, and its answer the client. */
         private void applyRequest() {
-            CampaignEffect effect = inFlight.remove().effect();
+            Request request = inFlight.remove();
             if (session != 0) {
                 lastHeartbeatNanos = nowNanos;
             }
-            CampaignEvent answer = answer(effect, Code.OK);
+            CampaignEvent answer = answer(request, Code.OK);
             if (answer != null) {
                 arrived.add(answer);
             }
+        }
+
+        private @Nullable CampaignEvent answer(Request request, Code code) {
+            if (request.isJoin() && request.effect() instanceof CampaignEffect.Confirm) {
+                isJoinConfirmed = code == Code.OK;
+                return null;
+            }
+            CampaignEvent event = answer(request.effect(), code);
+            if (request.isJoin() && event instanceof CampaignEvent.NodeCreated e && code == Code.OK) {
+                return new CampaignEvent.NodeCreated(e.generation(), code, e.path(), session, zxid);
+            }
+            return request.isJoin() && event instanceof CampaignEvent.Listed e
+                    ? new CampaignEvent.Listed(e.generation(), code, e.names(), isJoinConfirmed)
+                    : event;
         }
 
         private @Nullable CampaignEvent answer(CampaignEffect effect, Code code) {

@@ -30,24 +30,28 @@ class LeaseOverlapTest {
             ElectionWorld.Witnesses witnesses,
             int[] grants) {
         for (long seed = FIRST_SEED; seed < FIRST_SEED + seeds; seed++) {
-            Random random = new Random(seed);
             ElectionWorld world = new ElectionWorld(
                     candidates, shortestLifeMillis, ElectionWorld.TIMEOUT_MILLIS / 16, false, isMakingWay, witnesses);
-            List<ElectionWorld.Move> story = new ArrayList<>();
-            try {
-                for (int i = 0; i < 250; i++) {
-                    List<ElectionWorld.Move> moves = world.moves();
-                    ElectionWorld.Move move = choose(moves, random);
-                    story.add(move);
-                    move.run().run();
-                    world.check();
-                }
-                assertThat(world.heals()).as("exactly one leads in the end").isTrue();
-            } catch (AssertionError e) {
-                throw new AssertionError("seed " + seed + ": " + describe(story), e);
-            }
+            run(world, seed);
             grants[0] += world.grants();
             grants[1] += world.readyGrants();
+        }
+    }
+
+    private static void run(ElectionWorld world, long seed) {
+        Random random = new Random(seed);
+        List<ElectionWorld.Move> story = new ArrayList<>();
+        try {
+            for (int i = 0; i < 250; i++) {
+                List<ElectionWorld.Move> moves = world.moves();
+                ElectionWorld.Move move = choose(moves, random);
+                story.add(move);
+                move.run().run();
+                world.check();
+            }
+            assertThat(world.heals()).as("exactly one leads in the end").isTrue();
+        } catch (AssertionError e) {
+            throw new AssertionError("seed " + seed + ": " + describe(story), e);
         }
     }
 
@@ -94,6 +98,35 @@ class LeaseOverlapTest {
         int[] grants = new int[2];
         atRandom(8_000, 3, GUARANTEED_MILLIS, false, ElectionWorld.Witnesses.SURE, grants);
         assertThat(grants[0]).as("leaderships granted").isGreaterThan(10_000);
+    }
+
+    @Test
+    @VerifyTier
+    void locksNeverOverlap_alsoIfTheyAreGrantedInTheRoundTripOfTheirCreate() {
+        assertThat(locksAtRandom(4_000, GUARANTEED_MILLIS))
+                .as("locks granted in one round trip")
+                .isGreaterThan(1_000);
+        assertThatThrownBy(() -> locksAtRandom(2_000, ElectionWorld.TIMEOUT_MILLIS / 4))
+                .isInstanceOf(AssertionError.class)
+                .rootCause()
+                .hasMessageMatching("(?s)(two lead|a token fell).*");
+    }
+
+    private static int locksAtRandom(int seeds, int shortestLifeMillis) {
+        int grants = 0;
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + seeds; seed++) {
+            ElectionWorld world = new ElectionWorld(
+                    2,
+                    shortestLifeMillis,
+                    ElectionWorld.TIMEOUT_MILLIS / 16,
+                    false,
+                    false,
+                    ElectionWorld.Witnesses.NONE,
+                    true);
+            run(world, seed);
+            grants += world.pipelinedGrants();
+        }
+        return grants;
     }
 
     @Test

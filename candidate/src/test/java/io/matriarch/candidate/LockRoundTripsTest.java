@@ -1,0 +1,187 @@
+package io.matriarch.candidate;
+
+import static io.matriarch.harness.await.Await.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+import io.matriarch.harness.proxy.ClientProxy;
+import io.matriarch.junit.VerifyTier;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.zookeeper.AsyncCallback;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.Watcher;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.ZooDefs.OpCode;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.data.ACL;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Locks and permits on a path that the session has used before, whose requests are pipelined. */
+@Timeout(120)
+@VerifyTier
+class LockRoundTripsTest extends TwoSessions {
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+    /** The creates, transactions, deletes and lists without a watch that the client has been given. */
+    private final List<String> sent = new CopyOnWriteArrayList<>();
+
+    private ElectionSession session;
+    private ZooKeeper observer;
+
+    @SuppressWarnings("try") // ZooKeeper.close throws InterruptedException
+    private final class RecordingClient extends ZooKeeper {
+        RecordingClient(String servers, int timeoutMillis, Watcher watcher) throws IOException {
+            super(servers, timeoutMillis, watcher);
+        }
+
+        @Override
+        public void create(
+                String path,
+                byte[] data,
+                List<ACL> acl,
+                CreateMode mode,
+                AsyncCallback.Create2Callback then,
+                Object context) {
+            sent.add("create " + parentOf(path));
+            super.create(path, data, acl, mode, then, context);
+        }
+
+        @Override
+        public void multi(Iterable<Op> ops, AsyncCallback.MultiCallback then, Object context) {
+            // A renewal checks the holder's znode, and can be due at any time.
+            String path = ops.iterator().next().getPath();
+            if (!path.contains("_c_")) {
+                sent.add("check " + path);
+            }
+            super.multi(ops, then, context);
+        }
+
+        @Override
+        public void getChildren(String path, boolean watch, AsyncCallback.ChildrenCallback then, Object context) {
+            sent.add("list " + path);
+            super.getChildren(path, watch, then, context);
+        }
+
+        @Override
+        public void delete(String path, int version, AsyncCallback.VoidCallback then, Object context) {
+            sent.add("delete " + parentOf(path));
+            super.delete(path, version, then, context);
+        }
+    }
+
+    private static String parentOf(String path) {
+        return path.substring(0, path.lastIndexOf('/'));
+    }
+
+    @BeforeEach
+    void open() throws Exception {
+        session = ElectionSession.builder(proxy.connectString())
+                .sessionTimeout(Duration.ofSeconds(40))
+                .clientFactory(RecordingClient::new)
+                .start();
+        observer = server.client();
+        session.lock("/lock").acquire().close();
+        sent.clear();
+    }
+
+    @AfterEach
+    void close() throws Exception {
+        session.close();
+        observer.close();
+    }
+
+    /** Holds back the next create under {@code parent}, and all requests behind it, until the result is completed. */
+    private CompletableFuture<Void> holdCreate(String parent) {
+        CompletableFuture<Void> released = new CompletableFuture<Void>().orTimeout(60, TimeUnit.SECONDS);
+        proxy.intercept(request -> {
+            if (request.operation() == OpCode.create2 && request.text().contains(parent + "/")) {
+                released.join();
+            }
+            return ClientProxy.Cut.NONE;
+        });
+        return released;
+    }
+
+    /** Cuts the connection at the next request of a kind that names {@code path}. The result shows whether that has happened. */
+    private AtomicBoolean cutOnce(int operation, String path, ClientProxy.Cut cut) {
+        AtomicBoolean isCut = new AtomicBoolean();
+        proxy.intercept(request ->
+                request.operation() == operation && request.text().contains(path) && isCut.compareAndSet(false, true)
+                        ? cut
+                        : ClientProxy.Cut.NONE);
+        return isCut;
+    }
+
+    @Test
+    void freeLock_takesOneRoundTripToAcquire_andOneToRelease() throws Exception {
+        CompletableFuture<Void> create = holdCreate("/lock");
+        FutureTask<HeldLock> acquired = new FutureTask<>(session.lock("/lock")::acquire);
+        new Thread(acquired).start();
+        await().untilAsserted(() -> assertThat(sent).containsExactly("create /lock", "check /lock", "list /lock"));
+        create.complete(null);
+
+        HeldLock held = acquired.get();
+        String znode = "/lock/" + observer.getChildren("/lock", false).getFirst();
+        assertThat(held.fencingToken()).isEqualTo(observer.exists(znode, false).getCzxid());
+        held.close();
+        assertThat(sent).containsExactly("create /lock", "check /lock", "list /lock", "delete /lock");
+    }
+
+    @Test
+    void holder_noticesThatItsZnodeIsDeleted() throws Exception {
+        HeldLock held = session.lock("/lock").acquire();
+        String znode = "/lock/" + observer.getChildren("/lock", false).getFirst();
+        await().until(() -> server.watchedPaths("/lock").contains(znode));
+        observer.delete(znode, -1);
+        held.whenReleased().get();
+    }
+
+    @Test
+    void deletedParent_isCreatedAgain() throws Exception {
+        observer.delete("/lock", -1);
+        assertThat(session.lock("/lock").tryAcquire(TIMEOUT)).isPresent();
+        assertThat(observer.getChildren("/lock", false)).hasSize(1);
+    }
+
+    @Test
+    void callerThatMayNoLongerList_isRefused_andStopsCreatingZnodes() throws Exception {
+        int perms = ZooDefs.Perms.CREATE | ZooDefs.Perms.DELETE;
+        observer.setACL("/lock", new ArrayList<>(List.of(new ACL(perms, ZooDefs.Ids.ANYONE_ID_UNSAFE))), -1);
+        assertThatIllegalStateException().isThrownBy(() -> session.lock("/lock").tryAcquire(TIMEOUT));
+        await().until(() -> sent.contains("delete /lock"));
+        proxy.dropRequest(OpCode.create);
+        assertThatIllegalStateException().isThrownBy(() -> session.lock("/lock").tryAcquire(TIMEOUT));
+        assertThat(sent).containsOnlyOnce("create /lock");
+        assertThat(proxy.isDropPending()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        OpCode.create2 + ", REQUEST",
+        OpCode.create2 + ", REPLY",
+        OpCode.multi + ", REPLY",
+        OpCode.getChildren + ", REPLY"
+    })
+    void lockWhoseConnectionIsCut_hasExactlyOneZnode(int operation, ClientProxy.Cut cut) throws Exception {
+        AtomicBoolean isCut = cutOnce(operation, "/lock", cut);
+        HeldLock held = session.lock("/lock").tryAcquire(TIMEOUT).orElseThrow();
+        assertThat(isCut).isTrue();
+        assertThat(observer.getChildren("/lock", false)).hasSize(1);
+        held.close();
+        assertThat(observer.getChildren("/lock", false)).isEmpty();
+    }
+}
