@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
@@ -38,6 +39,10 @@ class LockRoundTripsTest extends TwoSessions {
 
     /** The creates, transactions, deletes and lists without a watch that the client has been given. */
     private final List<String> sent = new CopyOnWriteArrayList<>();
+
+    private final List<Hold> holds = new CopyOnWriteArrayList<>();
+
+    private record Hold(int operation, String prefix, CompletableFuture<Void> released) {}
 
     private ElectionSession session;
     private ZooKeeper observer;
@@ -95,6 +100,7 @@ class LockRoundTripsTest extends TwoSessions {
                 .start();
         observer = server.client();
         session.lock("/lock").acquire().close();
+        session.semaphore("/pool", 1).tryAcquire(TIMEOUT).orElseThrow().close();
         sent.clear();
     }
 
@@ -104,13 +110,15 @@ class LockRoundTripsTest extends TwoSessions {
         observer.close();
     }
 
-    /** Holds back the next create under {@code parent}, and all requests behind it, until the result is completed. */
-    private CompletableFuture<Void> holdCreate(String parent) {
+    /** Holds back the requests of a kind under {@code parent}, and all requests behind them, until the result is completed. */
+    private CompletableFuture<Void> hold(int operation, String parent) {
         CompletableFuture<Void> released = new CompletableFuture<Void>().orTimeout(60, TimeUnit.SECONDS);
+        holds.add(new Hold(operation, parent + "/", released));
         proxy.intercept(request -> {
-            if (request.operation() == OpCode.create2 && request.text().contains(parent + "/")) {
-                released.join();
-            }
+            holds.stream()
+                    .filter(hold -> hold.operation == request.operation()
+                            && request.text().contains(hold.prefix))
+                    .forEach(hold -> hold.released.join());
             return ClientProxy.Cut.NONE;
         });
         return released;
@@ -128,7 +136,7 @@ class LockRoundTripsTest extends TwoSessions {
 
     @Test
     void freeLock_takesOneRoundTripToAcquire_andOneToRelease() throws Exception {
-        CompletableFuture<Void> create = holdCreate("/lock");
+        CompletableFuture<Void> create = hold(OpCode.create2, "/lock");
         FutureTask<HeldLock> acquired = new FutureTask<>(session.lock("/lock")::acquire);
         new Thread(acquired).start();
         await().untilAsserted(() -> assertThat(sent).containsExactly("create /lock", "check /lock", "list /lock"));
@@ -183,5 +191,87 @@ class LockRoundTripsTest extends TwoSessions {
         assertThat(observer.getChildren("/lock", false)).hasSize(1);
         held.close();
         assertThat(observer.getChildren("/lock", false)).isEmpty();
+    }
+
+    private FutureTask<Optional<HeldLock>> startPermit(Duration timeout) {
+        FutureTask<Optional<HeldLock>> acquired =
+                new FutureTask<>(() -> session.semaphore("/pool", 1).tryAcquire(timeout));
+        new Thread(acquired).start();
+        return acquired;
+    }
+
+    @Test
+    void freePermit_takesTwoRoundTripsToAcquire_andOneToRelease() throws Exception {
+        CompletableFuture<Void> turn = hold(OpCode.create2, "/pool/line");
+        FutureTask<Optional<HeldLock>> acquired = startPermit(TIMEOUT);
+        await().untilAsserted(() -> assertThat(sent)
+                .containsExactly("create /pool/line", "check /pool/line", "list /pool/line", "list /pool/permits"));
+        sent.clear();
+        CompletableFuture<Void> permit = hold(OpCode.create2, "/pool/permits");
+        turn.complete(null);
+        await().untilAsserted(() -> assertThat(sent)
+                .containsExactly(
+                        "create /pool/permits", "check /pool/permits", "list /pool/permits", "delete /pool/line"));
+        sent.clear();
+        permit.complete(null);
+
+        HeldLock taken = acquired.get().orElseThrow();
+        assertThat(observer.getChildren("/pool/line", false)).isEmpty();
+        taken.close();
+        assertThat(sent).containsExactly("delete /pool/permits");
+    }
+
+    @Test
+    void permitWhoseTurnWasDeleted_isGivenBack() throws Exception {
+        CompletableFuture<Void> permit = hold(OpCode.create2, "/pool/permits");
+        FutureTask<Optional<HeldLock>> acquired = startPermit(TIMEOUT);
+        await().until(() -> sent.contains("delete /pool/line"));
+        observer.delete(
+                "/pool/line/" + observer.getChildren("/pool/line", false).getFirst(), -1);
+
+        assertWaitsForRival(acquired, () -> permit.complete(null));
+    }
+
+    @Test
+    void permitThatIsCreatedAfterItsTurn_isGivenBack() throws Exception {
+        CompletableFuture<Void> permit = hold(OpCode.create2, "/pool/permits");
+        FutureTask<Optional<HeldLock>> acquired = startPermit(TIMEOUT);
+        await().until(() -> sent.contains("delete /pool/line"));
+        observer.delete("/pool/permits", -1);
+        CompletableFuture<Void> parent = hold(OpCode.createContainer, "/pool");
+        permit.complete(null);
+        await().until(() -> observer.getChildren("/pool/line", false).isEmpty());
+
+        assertWaitsForRival(acquired, () -> parent.complete(null));
+    }
+
+    /** Lets another session take the only permit, and then lets the caller continue. */
+    private void assertWaitsForRival(FutureTask<Optional<HeldLock>> acquired, Runnable resume) throws Exception {
+        HeldLock rival = two.semaphore("/pool", 1).tryAcquire(TIMEOUT).orElseThrow();
+        resume.run();
+        await().until(() -> acquired.isDone() || server.watchedPaths("/pool").contains("/pool/permits"));
+        assertThat(acquired).isNotDone();
+        rival.close();
+        assertThat(acquired.get()).isPresent();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        OpCode.create2 + ", /pool/line, REPLY",
+        OpCode.getChildren + ", /pool/permits, REPLY",
+        OpCode.create2 + ", /pool/permits, REQUEST",
+        OpCode.create2 + ", /pool/permits, REPLY",
+        OpCode.delete + ", /pool/line, REQUEST",
+        OpCode.delete + ", /pool/line, REPLY"
+    })
+    void permitWhoseConnectionIsCut_hasExactlyOneZnode(int operation, String path, ClientProxy.Cut cut)
+            throws Exception {
+        AtomicBoolean isCut = cutOnce(operation, path, cut);
+        HeldLock taken = session.semaphore("/pool", 1).tryAcquire(TIMEOUT).orElseThrow();
+        assertThat(isCut).isTrue();
+        assertThat(observer.getChildren("/pool/permits", false)).hasSize(1);
+        assertThat(observer.getChildren("/pool/line", false)).isEmpty();
+        taken.close();
+        assertThat(observer.getChildren("/pool/permits", false)).isEmpty();
     }
 }

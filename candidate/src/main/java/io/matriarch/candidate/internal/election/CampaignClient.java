@@ -1,5 +1,6 @@
 package io.matriarch.candidate.internal.election;
 
+import io.matriarch.candidate.Leadership;
 import io.matriarch.candidate.internal.client.ClientFeature;
 import io.matriarch.candidate.internal.session.Requests;
 import io.matriarch.candidate.internal.session.Session;
@@ -33,6 +34,7 @@ final class CampaignClient {
     private final ForeignZnodes queue;
     private final LeaseRenewals renewals;
     private final Pipelining pipelining;
+    private final FollowUp followUp;
     private final WatchScope watches;
     private String watchedOwn = "";
     private String watchedPredecessor = "";
@@ -45,7 +47,9 @@ final class CampaignClient {
             ContentPublisher content,
             List<ACL> acl,
             Consumer<CampaignEvent> events,
-            Runnable recheck) {
+            Runnable recheck,
+            FollowUp followUp) {
+        this.followUp = followUp;
         this.keeper = session.keeper();
         this.queue = new ForeignZnodes(session.services().childLists(), settings);
         this.renewals = LeaseRenewals.of(session);
@@ -111,7 +115,12 @@ final class CampaignClient {
                                 new CampaignEvent.NodeCreated(effect.generation(), ResultCodes.codeOf(code), name)));
     }
 
+    void granted(Leadership leadership) {
+        followUp.granted(this, leadership);
+    }
+
     void createAndList(CampaignEffect.CreateAndList effect) {
+        followUp.supersede(this);
         ZooKeeper client = keeper.client();
         Requests.on(client)
                 .create(
@@ -138,11 +147,16 @@ final class CampaignClient {
             renewals.confirmInOrder(client, parent, () -> isConfirmed.set(true));
         }
         isWaiting = false;
-        queue.list(
-                client,
-                null,
-                (code, names) ->
-                        deliver(client, new CampaignEvent.Listed(effect.generation(), code, names, isConfirmed.get())));
+        boolean isListSent = queue.lists()
+                .listLock(
+                        client,
+                        parent,
+                        null,
+                        (code, names) -> deliver(
+                                client, new CampaignEvent.Listed(effect.generation(), code, names, isConfirmed.get())));
+        if (isListSent) {
+            followUp.sendBehind(this, client);
+        }
     }
 
     void findOwn(CampaignEffect.FindOwn effect) {
@@ -164,6 +178,7 @@ final class CampaignClient {
     }
 
     void list(CampaignEffect.ListCandidates effect) {
+        followUp.supersede(this);
         isWaiting = false;
         ZooKeeper client = keeper.client();
         AtomicInteger synced = effect.isAfterSync() ? sync(client) : new AtomicInteger(OK);
@@ -240,8 +255,12 @@ final class CampaignClient {
                 .delete(
                         effect.path(),
                         -1,
-                        (code, path, context) -> deliver(
-                                client, new CampaignEvent.Withdrawn(effect.generation(), ResultCodes.codeOf(code))));
+                        (code, path, context) -> keeper.runFor(client, () -> {
+                            if (code == OK) {
+                                followUp.deleted(this);
+                            }
+                            events.accept(new CampaignEvent.Withdrawn(effect.generation(), ResultCodes.codeOf(code)));
+                        }));
     }
 
     void handOver(CampaignEffect.Yield effect) {

@@ -386,6 +386,7 @@ public final class Candidate implements AutoCloseable {
             Lease granted = (Lease) leading.leadership();
             granted.attach(session.keeper(), session.chroot());
             held = granted;
+            client.granted(granted);
             if (resignations.get() > 0) {
                 granted.revoke(Lease.End.RESIGNED);
             } else {

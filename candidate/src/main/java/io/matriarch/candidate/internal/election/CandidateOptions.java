@@ -27,6 +27,7 @@ public final class CandidateOptions {
     private ZnodeNaming naming = ZnodeNaming.CANDIDATE;
     private boolean isPathPrivate;
     private @Nullable Rivals rivals;
+    private @Nullable FollowUp followUp;
     private boolean isOperable;
     private CandidacyBuilder.Task drain = leadership -> {};
     private int priority;
@@ -80,6 +81,12 @@ public final class CandidateOptions {
     /** Makes a leader watch for these rivals instead of {@link ForeignZnodes}. */
     public CandidateOptions rivals(Rivals value) {
         rivals = value;
+        return this;
+    }
+
+    /** Sets the requests that follow the create of a lock. All candidates with these options must use one session. */
+    public CandidateOptions followUp(@Nullable FollowUp value) {
+        followUp = value;
         return this;
     }
 
@@ -229,7 +236,14 @@ public final class CandidateOptions {
             Consumer<CampaignEvent> events,
             Runnable recheck) {
         List<ACL> own = acl;
-        return new CampaignClient(session, settings, publisher, own == null ? session.acl() : own, events, recheck);
+        return new CampaignClient(
+                session,
+                settings,
+                publisher,
+                own == null ? session.acl() : own,
+                events,
+                recheck,
+                followUp == null ? new FollowUp(_ -> {}) : followUp);
     }
 
     CampaignSettings settings(Session session, boolean isSessionOwn) {

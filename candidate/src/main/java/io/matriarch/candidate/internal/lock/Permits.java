@@ -5,6 +5,7 @@ import io.matriarch.candidate.internal.blocking.BlockingRequests;
 import io.matriarch.candidate.internal.blocking.TimeLimit;
 import io.matriarch.candidate.internal.election.CampaignGoal;
 import io.matriarch.candidate.internal.election.CandidateOptions;
+import io.matriarch.candidate.internal.election.FollowUp;
 import io.matriarch.candidate.internal.session.ChangeSignal;
 import io.matriarch.candidate.internal.session.Session;
 import io.matriarch.candidate.internal.session.WatchScope;
@@ -16,6 +17,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooKeeper;
+import org.jspecify.annotations.Nullable;
 
 /** The permits of a semaphore. A lock orders the callers, and its holder waits for a free permit. Thread-safe. */
 public final class Permits {
@@ -51,19 +54,23 @@ public final class Permits {
             return LocalLocks.of(session).tryAcquire(path, false, permits, limit);
         }
         while (true) {
-            Optional<LockGrant> first = queue.tryAcquire(limit);
+            CompletableFuture<Boolean> isFree = new CompletableFuture<>();
+            FollowUp look = new FollowUp(client -> lookForRoom(client, isFree));
+            Optional<LockGrant> first = queue.tryAcquire(limit, look);
             if (first.isEmpty()) {
                 return Optional.empty();
             }
             LockGrant turn = first.get();
+            EarlyEnd early = new EarlyEnd(turn);
             Optional<LockGrant> taken;
             try {
-                boolean hasRoom = awaitRoom(turn, limit);
+                boolean isUncontended = look.isBehind(turn.leadership()) && limit.awaitReply(isFree) && isFree.join();
+                boolean hasRoom = isUncontended || awaitRoom(turn, limit);
                 if (hasRoom && !turn.isHeld()) {
                     turn.close();
                     continue; // outside the queue, this caller would lose every permit to those in it
                 }
-                taken = hasRoom ? take(limit) : Optional.empty();
+                taken = hasRoom ? take(limit, isUncontended ? early.followUp : null) : Optional.empty();
             } catch (Throwable e) {
                 turn.undo();
                 throw e;
@@ -72,13 +79,14 @@ public final class Permits {
                 turn.close();
                 return taken;
             }
-            if (!turn.isHeld()) {
+            boolean isEndedEarly = early.followUp.isSent();
+            if (isEndedEarly ? !early.isAfterCreateOf(taken.get(), look) : !turn.isHeld()) {
                 // Another caller may have had its turn in the meantime and taken the last permit.
                 taken.get().close();
                 turn.close();
                 continue;
             }
-            endTurn(turn, taken.get(), limit);
+            endTurn(turn, taken.get(), isEndedEarly ? early.isPathOwn : foreign.isPathOwn(), limit);
             if (taken.get().isHeld()) {
                 return taken;
             }
@@ -89,10 +97,52 @@ public final class Permits {
         }
     }
 
-    /** Releases the turn, and looks for {@link ForeignPermits} in the same round trip. */
-    private void endTurn(LockGrant turn, LockGrant permit, TimeLimit limit) throws InterruptedException {
+    /** Completes {@code isFree} with true if a permit is free, and the parent of the permits exists. Does not block. */
+    private void lookForRoom(ZooKeeper client, CompletableFuture<Boolean> isFree) {
+        session.services()
+                .childLists()
+                .list(
+                        client,
+                        path,
+                        null,
+                        (code, names) -> isFree.complete(code == KeeperException.Code.OK
+                                && Contenders.of(names).names().size() < permits));
+    }
+
+    /**
+     * Releases the turn in the round trip that creates the permit. The servers apply a session's requests in order, so the next caller sees
+     * the permit. If that create fails, the permit is created outside the turn and must be given back. A caller that has waited would lose
+     * its place by that, so it keeps its turn until it has the permit.
+     */
+    private final class EarlyEnd {
+        private final LockGrant turn;
+        private final FollowUp followUp = new FollowUp(_ -> send());
+        private final CompletableFuture<Boolean> isPathOwn = new CompletableFuture<>();
+
+        /** Whether the turn was held after the create was sent. Its deletion is then behind the create. */
+        private volatile boolean wasHeld;
+
+        EarlyEnd(LockGrant turn) {
+            this.turn = turn;
+        }
+
+        private void send() {
+            wasHeld = turn.isHeld();
+            CompletableFuture<Boolean> _ = foreign.isPathOwn().thenApply(isPathOwn::complete);
+            turn.undo();
+        }
+
+        /** Waits for the end of the turn, and returns whether its znode is known to have existed when the permit was created. */
+        boolean isAfterCreateOf(LockGrant permit, FollowUp ofTurn) {
+            turn.close();
+            return wasHeld && followUp.isBehind(permit.leadership()) && ofTurn.isDeletedByOwner();
+        }
+    }
+
+    /** Releases the turn while {@code isPathOwn} is in flight, and looks for {@link ForeignPermits} unless that is true. */
+    private void endTurn(LockGrant turn, LockGrant permit, CompletableFuture<Boolean> isPathOwn, TimeLimit limit)
+            throws InterruptedException {
         try {
-            CompletableFuture<Boolean> isPathOwn = foreign.isPathOwn();
             turn.close();
             if (!limit.awaitReply(isPathOwn) || !isPathOwn.join()) {
                 foreign.keepOrYield(permit, limit);
@@ -104,9 +154,13 @@ public final class Permits {
     }
 
     /** No other permit blocks this one, because there was room. */
-    private Optional<LockGrant> take(TimeLimit limit) throws InterruptedException {
+    private Optional<LockGrant> take(TimeLimit limit, @Nullable FollowUp followUp) throws InterruptedException {
         return QueuedLock.enter(
-                new CandidateOptions(path).naming(naming).rivals(foreign).goal(CampaignGoal.LEAD_ONCE, name -> false),
+                new CandidateOptions(path)
+                        .naming(naming)
+                        .rivals(foreign)
+                        .followUp(followUp)
+                        .goal(CampaignGoal.LEAD_ONCE, name -> false),
                 session,
                 limit,
                 () -> {});

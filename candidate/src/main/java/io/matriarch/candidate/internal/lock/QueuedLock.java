@@ -7,6 +7,7 @@ import io.matriarch.candidate.internal.election.CampaignGoal;
 import io.matriarch.candidate.internal.election.CampaignSettings;
 import io.matriarch.candidate.internal.election.Candidate;
 import io.matriarch.candidate.internal.election.CandidateOptions;
+import io.matriarch.candidate.internal.election.FollowUp;
 import io.matriarch.candidate.internal.session.Session;
 import io.matriarch.candidate.internal.znode.ZnodeNaming;
 import java.time.Duration;
@@ -14,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** A fair lock. Each caller is a candidate that leads once. Thread-safe. */
 public final class QueuedLock {
@@ -43,6 +45,10 @@ public final class QueuedLock {
     }
 
     Optional<LockGrant> tryAcquire(TimeLimit limit) throws InterruptedException {
+        return tryAcquire(limit, null);
+    }
+
+    Optional<LockGrant> tryAcquire(TimeLimit limit, @Nullable FollowUp followUp) throws InterruptedException {
         WriteLocks writeLocks = WriteLocks.of(session);
         Optional<LockGrant> held = isShared ? writeLocks.shareWithReader(path) : Optional.empty();
         if (held.isEmpty() && LocalLocks.of(session).isEnabled()) {
@@ -52,7 +58,10 @@ public final class QueuedLock {
             try (LockWaiters.Ticket ticket = isShared ? waiters.joinShared(path) : waiters.join(path)) {
                 if (ticket.awaitTurn(limit)) {
                     held = enter(
-                            new CandidateOptions(path).naming(naming).goal(CampaignGoal.LEAD_ONCE, blocks()),
+                            new CandidateOptions(path)
+                                    .naming(naming)
+                                    .followUp(followUp)
+                                    .goal(CampaignGoal.LEAD_ONCE, blocks()),
                             session,
                             limit,
                             ticket::queued);

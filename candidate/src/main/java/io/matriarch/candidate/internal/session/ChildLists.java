@@ -78,8 +78,12 @@ public final class ChildLists {
         new Listing(client, path, scope, ContenderFilter.before(client, path, then)).start(scope == null);
     }
 
-    /** As {@link #listCandidates}, but returns the paths of the {@link SemaphorePermits} as well. */
-    public void listLock(
+    /**
+     * As {@link #listCandidates}, but lists the paths of the {@link SemaphorePermits} as well.
+     *
+     * @return whether the list is ahead of the caller's next request, because its size needed no check
+     */
+    public boolean listLock(
             ZooKeeper client, String path, @Nullable WatchScope scope, BiConsumer<Code, List<String>> then) {
         BiConsumer<Code, List<String>> listed =
                 (code, children) -> SemaphorePermits.find(this, client, path, scope, children, (outcome, permits) -> {
@@ -88,7 +92,7 @@ public final class ChildLists {
                     ContenderFilter.before(client, path, then)
                             .accept(code == Code.OK ? outcome : code, outcome == Code.OK ? all : List.of());
                 });
-        new Listing(client, path, scope, listed).start(scope == null);
+        return new Listing(client, path, scope, listed).start(scope == null);
     }
 
     /** For a caller that has just read the number of children. */
@@ -152,11 +156,12 @@ public final class ChildLists {
             this.limit = limitOf(client);
         }
 
-        void start(boolean trustsOldSize) {
+        /** Returns whether the list was requested at once. */
+        boolean start(boolean trustsOldSize) {
             Size known = sizeOf(path);
             if (known != null && known.fits(limit) && (trustsOldSize || isRecent(known))) {
                 send();
-                return;
+                return true;
             }
             Requests.on(client).exists(path, (code, p, context, stat) -> {
                 if (ResultCodes.codeOf(code) == Code.OK) {
@@ -165,6 +170,7 @@ public final class ChildLists {
                     finish(ResultCodes.codeOf(code), null);
                 }
             });
+            return false;
         }
 
         void counted(int count) {
