@@ -1,9 +1,8 @@
 package io.matriarch.candidate.internal.discovery;
 
-import io.matriarch.candidate.internal.blocking.BlockingRequests;
-import io.matriarch.candidate.internal.concurrent.SerialExecutor;
 import io.matriarch.candidate.internal.session.FormerZnodes;
 import io.matriarch.candidate.internal.session.Problems;
+import io.matriarch.candidate.internal.session.Requests;
 import io.matriarch.candidate.internal.session.Session;
 import io.matriarch.candidate.internal.session.SessionListener;
 import io.matriarch.candidate.internal.session.WatchScope;
@@ -14,24 +13,21 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.zookeeper.CreateMode;
-import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
-/** Recreates an ephemeral znode at a fixed path after a session expiry or a deletion. Thread-safe. */
+/**
+ * Recreates an ephemeral znode at a fixed path after a session expiry or a deletion. It works in rounds on the session's thread: each reads
+ * the znode, and corrects it with asynchronous requests. Thread-safe.
+ */
 public final class ZnodeKeeper implements AutoCloseable, SessionListener {
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final Session session;
-    private final BlockingRequests calls;
     private final String path;
-
-    /** Runs the blocking requests one at a time. */
-    private final SerialExecutor work;
-
     private final WatchScope watches;
     private final Problems.Slot problem;
     private final AtomicBoolean isScheduled = new AtomicBoolean();
@@ -39,15 +35,19 @@ public final class ZnodeKeeper implements AutoCloseable, SessionListener {
     private volatile byte[] content;
     private volatile boolean isClosed;
 
-    /** The content that the servers are known to have, or null. Used only by {@link #work}. */
+    /** The content that the servers are known to have, or null. Confined to the session's thread, like the fields below. */
     private byte @Nullable [] written;
+
+    /** The client on which a round is in flight, or null. A round ends with its client, whose replies are dropped. */
+    private @Nullable ZooKeeper busyClient;
+
+    /** Whether something has changed since the current round started. */
+    private boolean needsRound;
 
     private ZnodeKeeper(Session session, String path, byte[] content) {
         this.session = session;
-        this.calls = new BlockingRequests(session);
         this.path = path;
         this.content = Limits.content(content, Limits.bytes(path));
-        this.work = new SerialExecutor(session.userThreads());
         this.problem = session.problems().newSlot();
         this.watches = WatchScope.onSessionThread(session, changed -> keepSoon(), this::keepSoon);
     }
@@ -87,64 +87,125 @@ public final class ZnodeKeeper implements AutoCloseable, SessionListener {
         isClosed = true;
     }
 
-    private void keep() {
-        try {
+    /** Schedules one round, however many changes come before it starts. */
+    private void keepSoon() {
+        if (isScheduled.compareAndSet(false, true)) {
+            session.execute(() -> {
+                isScheduled.set(false);
+                needsRound = true;
+                startRound();
+            });
+        }
+    }
+
+    private void startRound() {
+        ZooKeeper client = session.keeper().present();
+        if (isClosed || client == null || client == busyClient) {
+            return;
+        }
+        busyClient = client;
+        needsRound = false;
+        watches.stat(client, path, (code, stat) -> resume(client, () -> found(client, code, stat)));
+    }
+
+    /** Continues a round on the session's thread. No write can therefore follow the deletion that {@link #close} starts there. */
+    private void resume(ZooKeeper client, Runnable step) {
+        session.keeper().runFor(client, () -> {
             if (!isClosed) {
-                keep(calls.client());
+                step.run();
             }
-        } catch (KeeperException e) {
-            written = null;
-            if (!ResultCodes.isLoss(e.code())) { // else connected() follows
-                retryLater(e.code(), ResultCodes.text(e.code()));
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } catch (IllegalStateException e) {
-            retryLater(Code.NONODE, String.valueOf(e.getMessage()));
-        }
+        });
     }
 
-    private void retryLater(Code code, String why) {
-        // Dropped if the session is closed, and the znode with it.
-        session.execute(() -> problem.failed(code, "keeping " + path + ": " + why));
-        session.later(RETRY_NANOS, this::keepSoon);
-    }
-
-    private void keep(ZooKeeper client) throws KeeperException, InterruptedException {
-        BlockingRequests pinned = calls.on(client);
-        Stat stat = pinned.watch(path, watches) ? pinned.exists(path) : null;
-        byte[] next = content;
-        if (isClosed) {
-            return;
-        }
-        if (stat != null && stat.getEphemeralOwner() == 0) {
+    private void found(ZooKeeper client, Code code, @Nullable Stat stat) {
+        if (code == Code.NONODE) {
+            create(client);
+        } else if (code != Code.OK || stat == null) {
+            failed(code, ResultCodes.text(code));
+        } else if (stat.getEphemeralOwner() == 0) {
             problem.failed(Code.NODEEXISTS, path + " belongs to no session: delete this persistent znode");
-            return;
-        }
-        if (stat == null) {
-            written = null;
-            // The watch fires either way, and the next round checks the owner.
-            written = pinned.create(path, next, CreateMode.EPHEMERAL) ? next : null;
+            endRound();
         } else if (stat.getEphemeralOwner() != client.getSessionId()) {
             session.warn(path + " belongs to session " + HexIds.of(stat.getEphemeralOwner())
                     + "; waiting for it to be deleted");
-        } else if (written != next) {
-            written = null;
-            written = pinned.multi(List.of(Op.setData(path, next, stat.getVersion())))
-                            .isOk(Code.NONODE, Code.BADVERSION)
-                    ? next
-                    : null;
+            succeeded(null);
+        } else if (written != content) {
+            update(client, stat.getVersion());
+        } else {
+            succeeded(written);
         }
-        problem.clear();
     }
 
-    /** Schedules one round, however many changes come while the servers are unreachable. */
-    private void keepSoon() {
-        if (isScheduled.compareAndSet(false, true)) {
-            work.execute(() -> {
-                isScheduled.set(false);
-                keep();
-            });
+    private void create(ZooKeeper client) {
+        byte[] next = content;
+        written = null;
+        Requests.on(client)
+                .create(
+                        path,
+                        next,
+                        session.acl(),
+                        CreateMode.EPHEMERAL,
+                        (code, _, _, _) -> resume(client, () -> created(client, ResultCodes.codeOf(code), next)));
+    }
+
+    private void created(ZooKeeper client, Code code, byte[] sent) {
+        switch (code) {
+            // The watch fires either way, and the next round checks the owner.
+            case OK -> succeeded(sent);
+            case NODEEXISTS -> succeeded(null);
+            case NONODE ->
+                ParentCreations.of(session)
+                        .createFor(client, path, result -> resume(client, () -> parentCreated(client, result)));
+            default -> failed(code, ResultCodes.text(code));
+        }
+    }
+
+    private void parentCreated(ZooKeeper client, Code code) {
+        switch (code) {
+            case OK -> create(client);
+            case NONODE -> failed(code, ResultCodes.rootMissing(session.chroot()));
+            default -> failed(code, ResultCodes.text(code));
+        }
+    }
+
+    private void update(ZooKeeper client, int version) {
+        byte[] next = content;
+        written = null;
+        Requests.on(client)
+                .multi(
+                        List.of(Op.setData(path, next, version)),
+                        (code, _, _, _) -> resume(client, () -> updated(ResultCodes.codeOf(code), next)));
+    }
+
+    private void updated(Code code, byte[] sent) {
+        switch (code) {
+            case OK -> succeeded(sent);
+            case NONODE, BADVERSION -> succeeded(null); // the watch has fired
+            default -> failed(code, ResultCodes.text(code));
+        }
+    }
+
+    private void succeeded(byte @Nullable [] stored) {
+        written = stored;
+        problem.clear();
+        endRound();
+    }
+
+    private void failed(Code code, String why) {
+        if (!ResultCodes.isUnanswered(code)) {
+            written = null;
+            problem.failed(code, "keeping " + path + ": " + why);
+        }
+        if (!ResultCodes.isLoss(code)) { // else connected() follows
+            session.later(RETRY_NANOS, this::keepSoon);
+        }
+        endRound();
+    }
+
+    private void endRound() {
+        busyClient = null;
+        if (needsRound) {
+            startRound();
         }
     }
 
@@ -156,9 +217,10 @@ public final class ZnodeKeeper implements AutoCloseable, SessionListener {
         }
         isClosed = true;
         watches.close();
-        session.execute(() -> session.keeper().leave(this));
-        work.execute(() -> {
-            session.execute(problem::clear);
+        // Dropped if the session is closed, and the znode with it.
+        session.execute(() -> {
+            session.keeper().leave(this);
+            problem.clear();
             ZooKeeper client = session.keeper().present();
             if (client != null) {
                 session.services().cleanup().deleteIfOwned(client, path, any -> true);
