@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
@@ -17,7 +18,7 @@ import org.apache.zookeeper.data.Stat;
  * Applies a transaction exactly once although its reply may be lost. The transaction also creates a receipt, a znode with a unique name, so
  * a retry fails if an earlier attempt was applied. The receipt is persistent and thus settles the question after a session expiry too.
  *
- * <p>The caller deletes its receipt at once. One that a crash has left behind is deleted by a later caller.
+ * <p>The caller deletes its receipt when it knows the outcome. One that a crash has left behind is deleted by a later caller.
  */
 public final class Receipts {
     /** Far longer than any outage that a caller sits out, and than any plausible clock error. */
@@ -43,6 +44,16 @@ public final class Receipts {
     }
 
     public boolean apply(List<Op> ops, Code... expected) throws KeeperException, InterruptedException {
+        return attempt(ops, session.services().cleanup()::deleteUnique).isOk(expected);
+    }
+
+    /**
+     * Returns the outcome of the transaction, which is OK if any attempt was applied. A failed operation has its index in {@code ops}.
+     *
+     * @param dispose receives the receipt of an applied transaction, and must see to its deletion
+     */
+    public BlockingRequests.Outcome attempt(List<Op> ops, Consumer<String> dispose)
+            throws KeeperException, InterruptedException {
         if (ThreadLocalRandom.current().nextInt(SWEEP_ODDS) == 0) {
             sweep(Instant.now());
         }
@@ -50,17 +61,22 @@ public final class Receipts {
         List<Op> all = new ArrayList<>();
         all.add(Op.create(receipt, new byte[0], session.acl(), CreateMode.PERSISTENT));
         all.addAll(ops);
-        boolean mayExist = true;
+        boolean isSettled = false;
         try {
             BlockingRequests.Outcome outcome = calls.multi(all);
             while (outcome.failedAt(0, Code.NONODE)) {
                 calls.make(parent, new byte[0]);
                 outcome = calls.multi(all);
             }
-            mayExist = outcome.code() == Code.OK || outcome.failedAt(0, Code.NODEEXISTS);
-            return mayExist || outcome.isOk(expected);
+            isSettled = true;
+            if (outcome.code() == Code.OK || outcome.failedAt(0, Code.NODEEXISTS)) {
+                dispose.accept(receipt);
+                return new BlockingRequests.Outcome(Code.OK, -1, outcome.wasRetried());
+            }
+            return new BlockingRequests.Outcome(
+                    outcome.code(), Math.max(-1, outcome.failedOp() - 1), outcome.wasRetried());
         } finally {
-            if (mayExist) {
+            if (!isSettled) {
                 session.services().cleanup().deleteUnique(receipt);
             }
         }

@@ -7,22 +7,36 @@ import io.matriarch.candidate.internal.blocking.TimeLimit;
 import io.matriarch.candidate.internal.session.Session;
 import io.matriarch.candidate.internal.znode.ResultCodes;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Op;
 import org.jspecify.annotations.Nullable;
 
-/** A number in one znode. Each addition is a versioned write with a {@linkplain Receipts receipt}. Thread-safe. */
+/**
+ * A number in one znode. Each addition is a versioned write with a {@linkplain Receipts receipt}, and {@linkplain Backoff pauses} after a
+ * conflict. Thread-safe.
+ */
 public final class SharedCounter {
+    /** Limits the reads of {@link #readAfterChange} where an fsync takes much longer than a round trip. */
+    private static final int MAX_POLLS = 16;
+
     private final Session session;
     private final CounterVersions versions;
     private final BlockingRequests calls;
     private final Receipts receipts;
+    private final Contention contention;
     private final String path;
 
     public SharedCounter(Session session, String path) {
+        this(session, path, Contention.of(session));
+    }
+
+    SharedCounter(Session session, String path, Contention contention) {
         this.session = session;
+        this.contention = contention;
         this.versions = CounterVersions.of(session);
         this.calls = new BlockingRequests(session);
         this.receipts = new Receipts(session, path);
@@ -44,26 +58,82 @@ public final class SharedCounter {
         // number.
         try (LockWaiters.Ticket ticket = LockWaiters.of(session).join("add " + path, 1)) {
             ticket.awaitTurn(TimeLimit.none(session));
-            while (true) {
-                BlockingRequests.Znode current = read().orElse(null);
-                if (current == null) {
-                    calls.make(path, new byte[Long.BYTES]);
-                    continue;
-                }
-                long sum = valueOf(current) + number;
-                if (write(current, sum)) {
-                    versions.remember(path, versionOf(current).next(sum));
-                    return sum;
-                }
+            contention.additionStarted(path);
+            try {
+                return addInTurn(number);
+            } finally {
+                contention.additionEnded(path);
             }
         } catch (KeeperException e) {
             throw refused(e);
         }
     }
 
+    /** Writing on the last known version would save the read, but a loop of additions would then starve all other clients. */
+    private long addInTurn(long number) throws KeeperException, InterruptedException {
+        long attemptNanos = 0;
+        while (true) {
+            long startNanos = System.nanoTime();
+            BlockingRequests.Znode current = read().orElse(null);
+            long readNanos = System.nanoTime() - startNanos;
+            if (current != null && attemptNanos > 0) {
+                current = readAfterChange(current, startNanos + attemptNanos);
+            }
+            if (current == null) {
+                calls.make(path, new byte[Long.BYTES]);
+                continue;
+            }
+            long sum = valueOf(current) + number;
+            long writeStartNanos = System.nanoTime();
+            if (write(current, sum)) {
+                versions.remember(path, versionOf(current).next(sum));
+                return sum;
+            }
+            attemptNanos = readNanos + System.nanoTime() - writeStartNanos;
+            TimeUnit.NANOSECONDS.sleep(contention.conflict(path, attemptNanos));
+        }
+    }
+
+    /**
+     * Reads until another addition completes, for about as long as one takes. A read at any other moment probably misses a write that is
+     * being logged, and a write based on it would be a wasted transaction.
+     */
+    private BlockingRequests.@Nullable Znode readAfterChange(BlockingRequests.Znode first, long untilNanos)
+            throws KeeperException, InterruptedException {
+        for (int i = 0; i < MAX_POLLS && System.nanoTime() - untilNanos < 0; i++) {
+            BlockingRequests.Znode next = read().orElse(null);
+            if (next == null || next.stat().getMzxid() != first.stat().getMzxid()) {
+                return next;
+            }
+        }
+        return first;
+    }
+
     private boolean write(BlockingRequests.Znode current, long value) throws KeeperException, InterruptedException {
         byte[] content = ByteBuffer.allocate(Long.BYTES).putLong(value).array();
-        return receipts.apply(Op.setData(path, content, current.stat().getVersion()), Code.BADVERSION);
+        Op update = Op.setData(path, content, current.stat().getVersion());
+        String previous = contention.takeReceipt(path);
+        if (previous == null) {
+            return attempt(List.of(update)).isOk(Code.BADVERSION);
+        }
+        boolean mayRemain = true;
+        try {
+            BlockingRequests.Outcome outcome = attempt(List.of(update, Op.delete(previous, -1)));
+            if (outcome.failedOp() == 1) { // the receipt is gone, or this client may not delete it
+                mayRemain = false;
+                return attempt(List.of(update)).isOk(Code.BADVERSION);
+            }
+            mayRemain = outcome.code() != Code.OK;
+            return outcome.isOk(Code.BADVERSION);
+        } finally {
+            if (mayRemain) {
+                contention.dispose(path, previous);
+            }
+        }
+    }
+
+    private BlockingRequests.Outcome attempt(List<Op> ops) throws KeeperException, InterruptedException {
+        return receipts.attempt(ops, receipt -> contention.dispose(path, receipt));
     }
 
     /** Advances a counter that has gone back to the value that this session knows, because its numbers are often used as unique IDs. */

@@ -1,0 +1,115 @@
+package io.matriarch.candidate.internal.counter;
+
+import static io.matriarch.harness.await.Await.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.matriarch.candidate.Internals;
+import io.matriarch.candidate.TwoSessions;
+import io.matriarch.candidate.internal.blocking.BlockingRequests;
+import io.matriarch.candidate.internal.session.Session;
+import io.matriarch.harness.proxy.ClientProxy;
+import io.matriarch.junit.VerifyTier;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.data.ACL;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The transactions and receipts of a session that has had a conflict, on Apache's real server. */
+@Timeout(60)
+@VerifyTier
+class ContentionTest extends TwoSessions {
+    private static final String PATH = "/counter";
+    private static final Duration NEVER = Duration.ofDays(1);
+
+    private final AtomicInteger transactions = new AtomicInteger();
+
+    private BlockingRequests rival() {
+        return new BlockingRequests(Internals.of(two));
+    }
+
+    /** Returns a counter at 11, whose first write has lost against a plain write such as Curator's. */
+    private SharedCounter afterConflict(Duration idleAfter) throws Exception {
+        Session session = Internals.of(one);
+        SharedCounter counter = new SharedCounter(session, PATH, new Contention(session, idleAfter));
+        AtomicBoolean isFirst = new AtomicBoolean(true);
+        proxy.intercept(request -> {
+            if (request.operation() == ZooDefs.OpCode.multi && isFirst.getAndSet(false)) {
+                overwrite(10);
+            }
+            if (request.operation() == ZooDefs.OpCode.multi || request.operation() == ZooDefs.OpCode.delete) {
+                transactions.incrementAndGet();
+            }
+            return ClientProxy.Cut.NONE;
+        });
+        assertThat(counter.add(1)).isEqualTo(11);
+        return counter;
+    }
+
+    private void overwrite(long value) {
+        byte[] content = ByteBuffer.allocate(Long.BYTES).putLong(value).array();
+        try {
+            rival().multi(List.of(Op.setData(PATH, content, -1))).isOk();
+        } catch (KeeperException | InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    @Test
+    void eachAddition_costsOneTransaction_andClosingDeletesTheLastReceipt() throws Exception {
+        SharedCounter counter = afterConflict(NEVER);
+        for (int i = 1; i <= 40; i++) {
+            assertThat(counter.add(1)).isEqualTo(11 + i);
+        }
+        assertThat(transactions).hasValue(2 + 40);
+        assertThat(rival().children(PATH)).hasSize(1);
+        one.close();
+        await().until(() -> rival().children(PATH).isEmpty());
+    }
+
+    @Test
+    void lastReceipt_isDeletedWhenTheSessionStopsAdding() throws Exception {
+        afterConflict(Duration.ofMillis(10)).add(1);
+        await().until(() -> rival().children(PATH).isEmpty());
+    }
+
+    @Test
+    void additionWhoseReplyIsLost_countsOnce() throws Exception {
+        SharedCounter counter = afterConflict(NEVER);
+        proxy.dropReply(ZooDefs.OpCode.multi);
+        assertThat(counter.add(1)).isEqualTo(12);
+        proxy.dropRequest(ZooDefs.OpCode.multi);
+        assertThat(counter.add(1)).isEqualTo(13);
+        assertThat(proxy.isDropPending()).isFalse();
+        assertThat(counter.get()).isEqualTo(13);
+        assertThat(rival().children(PATH)).hasSize(1);
+    }
+
+    @Test
+    void receiptThatAnotherClientHasDeleted_failsNoAddition() throws Exception {
+        SharedCounter counter = afterConflict(NEVER);
+        String receipt = PATH + "/" + rival().children(PATH).getFirst();
+        rival().multi(List.of(Op.delete(receipt, -1))).isOk();
+        assertThat(counter.add(1)).isEqualTo(12);
+        assertThat(counter.get()).isEqualTo(12);
+    }
+
+    @Test
+    void clientThatMayNotDelete_stillAdds() throws Exception {
+        SharedCounter counter = afterConflict(NEVER);
+        List<ACL> acl = new ArrayList<>();
+        acl.add(new ACL(ZooDefs.Perms.ALL & ~ZooDefs.Perms.DELETE, ZooDefs.Ids.ANYONE_ID_UNSAFE));
+        ZooKeeper client = rival().client();
+        client.setACL(PATH, acl, -1);
+        assertThat(counter.add(1)).isEqualTo(12);
+        assertThat(counter.get()).isEqualTo(12);
+    }
+}
