@@ -18,9 +18,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Visits a subtree depth-first, and reads ahead of the visitor.
  *
- * <p>Each round trip sends the requests that the visitor needs soonest, as many as a window allows. So a walk takes two or three round trips
- * for each level, and one for each full window. It also holds only that many windows for each level. A child's stat is read before its
- * listing, so that a window does not request many long listings at once. An error is reported when the visitor reaches its znode.
+ * <p>Each round trip sends the requests that the visitor needs soonest, as many as a window allows. So a walk takes two or three round
+ * trips for each level, and one for each full window. It holds at most two or three windows for each level, and the children of the znodes
+ * on the current path. A child's stat is read before its listing, so that a window does not request many long listings at once. An error
+ * is reported when the visitor reaches its znode.
  */
 final class PipelinedWalk {
     /** The names that one window may request. A longer listing is sent alone. */

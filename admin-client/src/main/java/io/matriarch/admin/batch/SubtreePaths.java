@@ -16,7 +16,7 @@ import org.apache.zookeeper.ZooKeeper;
 public final class SubtreePaths {
     private SubtreePaths() {}
 
-    /** Reports all paths depth-first, with siblings in sorted order. Fails for a znode that the caller may not list, but only at the end. */
+    /** Reports all paths depth-first, with siblings in sorted order. Fails for an unreadable znode, but only at the end. */
     public static void depthFirst(ZooKeeper client, String root, boolean isWatching, Consumer<String> paths)
             throws KeeperException, InterruptedException {
         List<Node> firstDenied = new ArrayList<>();
