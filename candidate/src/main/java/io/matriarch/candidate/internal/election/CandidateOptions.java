@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -40,7 +41,7 @@ public final class CandidateOptions {
     private Consumer<Leadership> overrun = leadership -> {};
     private @Nullable Duration abandonAfter;
     private @Nullable Executor executor;
-    private CandidacyBuilder.@Nullable Task task;
+    private @Nullable SteppedTask task;
     private @Nullable BooleanSupplier health;
     private Duration healthInterval = Duration.ZERO;
     /** Null for the default. */
@@ -146,7 +147,16 @@ public final class CandidateOptions {
 
     /** Runs {@code work} on its own thread while this candidate leads. */
     public CandidateOptions whileLeading(CandidacyBuilder.Task work) {
-        task = Objects.requireNonNull(work, "work");
+        Objects.requireNonNull(work, "work");
+        return stepsWhileLeading(leadership -> {
+            work.lead(leadership);
+            return Optional.empty();
+        });
+    }
+
+    /** As {@link #whileLeading}, for work that needs no thread while it waits. */
+    public CandidateOptions stepsWhileLeading(SteppedTask work) {
+        task = work;
         return this;
     }
 
@@ -207,7 +217,8 @@ public final class CandidateOptions {
         return listener;
     }
 
-    CandidacyBuilder.@Nullable Task task() {
+    @Nullable
+    SteppedTask task() {
         return task;
     }
 

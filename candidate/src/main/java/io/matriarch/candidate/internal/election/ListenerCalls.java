@@ -1,6 +1,5 @@
 package io.matriarch.candidate.internal.election;
 
-import io.matriarch.candidate.CandidacyBuilder;
 import io.matriarch.candidate.CandidacyEvent;
 import io.matriarch.candidate.internal.concurrent.SerialExecutor;
 import io.matriarch.candidate.internal.concurrent.UserThreads;
@@ -25,7 +24,7 @@ final class ListenerCalls {
     private final SerialExecutor executor;
 
     ListenerCalls(Candidate candidate, Session session, CandidateOptions options) {
-        CandidacyBuilder.Task work = options.task();
+        SteppedTask work = options.task();
         this.candidate = candidate;
         this.session = session;
         this.listener = options.listener();

@@ -82,7 +82,7 @@ public final class JobInstance implements AutoCloseable {
         // The candidate must have no content; see JobPeers.
         candidate = election.drain(runner::drain)
                 .listener(runner.membership())
-                .whileLeading(runner)
+                .stepsWhileLeading(runner)
                 .start(session);
         SessionListener closer = new SessionListener() {
             @Override

@@ -1,6 +1,5 @@
 package io.matriarch.candidate.internal.job;
 
-import io.matriarch.candidate.CandidacyBuilder;
 import io.matriarch.candidate.JobRun;
 import io.matriarch.candidate.Leadership;
 import io.matriarch.candidate.Schedule;
@@ -9,6 +8,7 @@ import io.matriarch.candidate.internal.blocking.BlockingRequests;
 import io.matriarch.candidate.internal.blocking.TimeLimit;
 import io.matriarch.candidate.internal.concurrent.Continuation;
 import io.matriarch.candidate.internal.concurrent.Deadline;
+import io.matriarch.candidate.internal.election.SteppedTask;
 import io.matriarch.candidate.internal.session.Problems;
 import io.matriarch.candidate.internal.session.Session;
 import io.matriarch.candidate.internal.znode.JobControl;
@@ -30,9 +30,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The task of the leader of a scheduled job. It records each run before starting it, in a transaction that only the leader can
- * commit, so no time is started twice.
+ * commit, so no time is started twice. With a fixed schedule, it needs no thread between two runs.
  */
-final class JobRunner implements CandidacyBuilder.Task {
+final class JobRunner implements SteppedTask {
     /** An idle leader continues this long before a time, so that the interval of the alarms does not delay the run. */
     private static final Duration WAKE_EARLY = JobAlarms.INTERVAL.multipliedBy(2);
 
@@ -148,20 +148,7 @@ final class JobRunner implements CandidacyBuilder.Task {
     }
 
     @Override
-    public void lead(Leadership leadership) throws Exception {
-        Optional<Continuation> rest = begin(leadership);
-        while (rest.isPresent()) {
-            try {
-                TimeLimit.await(rest.get().ready(), Long.MAX_VALUE);
-            } catch (InterruptedException e) {
-                rest.get().cancel().run();
-                throw e;
-            }
-            rest = rest.get().next().run();
-        }
-    }
-
-    private Optional<Continuation> begin(Leadership leadership) throws InterruptedException {
+    public Optional<Continuation> lead(Leadership leadership) throws InterruptedException {
         Instant leadingSince = clock.instant();
         if (!awaitOwnRun()) {
             return Optional.empty();

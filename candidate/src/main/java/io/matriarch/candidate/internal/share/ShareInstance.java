@@ -66,7 +66,7 @@ public final class ShareInstance implements AutoCloseable {
         presence = SharePlanner.instances(session, path).join(name.getBytes(StandardCharsets.UTF_8));
         planner = new CandidateOptions(path + "/planner")
                 .privatePath()
-                .whileLeading(new SharePlanner(session, path, List.copyOf(parts), problem))
+                .stepsWhileLeading(new SharePlanner(session, path, List.copyOf(parts), problem))
                 .start(session);
         plan = ContentCache.start(session, SharePlanner.planPath(path), content -> content.ifPresent(this::follow));
     }

@@ -1,25 +1,28 @@
 package io.matriarch.candidate.internal.share;
 
-import io.matriarch.candidate.CandidacyBuilder;
 import io.matriarch.candidate.Leadership;
 import io.matriarch.candidate.Member;
 import io.matriarch.candidate.internal.blocking.BlockingRequests;
 import io.matriarch.candidate.internal.cache.ContentCache;
 import io.matriarch.candidate.internal.cache.MemberCache;
+import io.matriarch.candidate.internal.concurrent.Continuation;
+import io.matriarch.candidate.internal.election.SteppedTask;
 import io.matriarch.candidate.internal.group.GroupMembership;
 import io.matriarch.candidate.internal.session.Problems;
 import io.matriarch.candidate.internal.session.Session;
 import io.matriarch.candidate.internal.znode.ResultCodes;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Op;
 import org.jspecify.annotations.Nullable;
 
 /** The task of the instance that assigns the parts of a share. Writes a plan whenever an instance joins, leaves or fails. */
-final class SharePlanner implements CandidacyBuilder.Task {
+final class SharePlanner implements SteppedTask {
     private final Session session;
     private final BlockingRequests calls;
     private final String path;
@@ -45,38 +48,66 @@ final class SharePlanner implements CandidacyBuilder.Task {
     }
 
     @Override
-    @SuppressWarnings("try") // the watches act through their listeners
-    public void lead(Leadership leadership) throws InterruptedException {
-        java.util.concurrent.Semaphore changes = new java.util.concurrent.Semaphore(0);
-        AtomicReference<@Nullable List<Member>> instances = new AtomicReference<>();
-        AtomicReference<@Nullable List<Member>> failures = new AtomicReference<>();
-        try (MemberCache members = instances(session, path).watch(found -> set(instances, found, changes));
-                MemberCache reports = PartFailures.group(session, path).watch(found -> set(failures, found, changes));
-                ContentCache plan = ContentCache.start(session, planPath(path), content -> changes.release())) {
-            while (leadership.isCurrent()) {
-                changes.acquire();
-                changes.drainPermits();
-                List<Member> present = instances.get();
-                List<Member> failing = failures.get();
-                if (present != null && failing != null && !write(leadership, present, failing)) {
-                    return;
-                }
-            }
-        } catch (KeeperException e) {
-            problem.failed(e.code(), "writing " + planPath(path) + ": " + ResultCodes.text(e.code()));
-        } catch (IllegalStateException e) {
-            if (leadership.isCurrent()) { // else the session was closed
-                throw e;
-            }
-        }
+    public Optional<Continuation> lead(Leadership leadership) throws InterruptedException {
+        return new Term(leadership).step();
     }
 
-    private static void set(
-            AtomicReference<@Nullable List<Member>> target,
-            List<Member> members,
-            java.util.concurrent.Semaphore changes) {
-        target.set(members);
-        changes.release();
+    /** The work of one leadership, with one step for each change. */
+    private final class Term {
+        private final Leadership leadership;
+        private final List<Runnable> closers = new ArrayList<>();
+        private volatile CompletableFuture<Void> changed = new CompletableFuture<>();
+        private volatile @Nullable List<Member> present;
+        private volatile @Nullable List<Member> failing;
+
+        Term(Leadership leadership) {
+            this.leadership = leadership;
+        }
+
+        Optional<Continuation> step() throws InterruptedException {
+            boolean continues = false;
+            try {
+                // A notification that still reaches the old future precedes the reads below.
+                changed = new CompletableFuture<>();
+                if (closers.isEmpty()) {
+                    watch();
+                }
+                List<Member> instances = present;
+                List<Member> failures = failing;
+                continues = leadership.isCurrent()
+                        && (instances == null || failures == null || write(leadership, instances, failures));
+            } catch (KeeperException e) {
+                problem.failed(e.code(), "writing " + planPath(path) + ": " + ResultCodes.text(e.code()));
+            } catch (IllegalStateException e) {
+                if (leadership.isCurrent()) { // else the session was closed
+                    throw e;
+                }
+            } finally {
+                if (!continues) {
+                    close();
+                }
+            }
+            return continues ? Optional.of(new Continuation(changed, this::step, this::close)) : Optional.empty();
+        }
+
+        private void watch() {
+            MemberCache members = instances(session, path).watch(found -> {
+                present = found;
+                changed.complete(null);
+            });
+            closers.add(members::close);
+            MemberCache reports = PartFailures.group(session, path).watch(found -> {
+                failing = found;
+                changed.complete(null);
+            });
+            closers.add(reports::close);
+            ContentCache plan = ContentCache.start(session, planPath(path), content -> changed.complete(null));
+            closers.add(plan::close);
+        }
+
+        private void close() {
+            closers.forEach(Runnable::run);
+        }
     }
 
     /** Returns false if this instance no longer plans. */
