@@ -1,6 +1,8 @@
 package io.matriarch.admin.batch;
 
+import io.matriarch.wire.ZnodePath;
 import io.matriarch.wire.client.PartialListing;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.apache.zookeeper.KeeperException;
@@ -60,7 +62,34 @@ public record ChildPage(List<String> names, int total) {
     /** Returns {@code root} and its descendants, level by level, unless their paths have more than {@code maxChars} characters. */
     public static Optional<List<String>> smallSubtree(ZooKeeper client, String root, int maxChars)
             throws KeeperException, InterruptedException {
-        return SubtreePaths.byLevelIfSmall(client, root, maxChars);
+        // Breadth-first, so that an unreadable znode near the root stops a deletion before a large branch starts it.
+        List<String> paths = new ArrayList<>(List.of(root));
+        long chars = root.length();
+        for (int i = 0; i < paths.size(); i++) {
+            ChildPage page = first(client, paths.get(i));
+            List<String> names = page.names;
+            if (page.isPartial()) {
+                double meanChars = Integer.BYTES
+                        + names.stream().mapToInt(String::length).average().orElse(0);
+                if (chars + meanChars * page.total > maxChars) {
+                    return Optional.empty();
+                }
+                try {
+                    names = client.getChildren(paths.get(i), false);
+                } catch (KeeperException.BadArgumentsException e) {
+                    return Optional.empty();
+                }
+            }
+            for (String name : names) {
+                String path = ZnodePath.childOf(paths.get(i), name);
+                chars += path.length();
+                if (chars > maxChars) {
+                    return Optional.empty();
+                }
+                paths.add(path);
+            }
+        }
+        return Optional.of(paths);
     }
 
     boolean isPartial() {

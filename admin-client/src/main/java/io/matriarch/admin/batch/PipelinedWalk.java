@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Each round trip sends the requests that the visitor needs soonest, as many as a window allows. So a walk takes two or three round
  * trips for each level, and one for each full window. It holds at most two or three windows for each level, and the children of the znodes
- * on the current path. A child's stat is read before its listing, so that a window does not request many long listings at once. An error
- * is reported when the visitor reaches its znode.
+ * on the current path. A child's stat is read before its listing, so that a window does not request many long listings at once. A
+ * znode's error is reported when the visitor reaches it, and a lost connection at once.
  */
 final class PipelinedWalk {
     /** The names that one window may request. A longer listing is sent alone. */
@@ -33,8 +33,6 @@ final class PipelinedWalk {
     enum Listing {
         /** The {@link ChildPage} of the root and of each znode with children. Leaves are visited before their siblings. */
         PAGES_OF_BRANCHES,
-        /** The {@link ChildPage} of every znode. */
-        PAGES,
         /** All children of every znode. */
         COMPLETE,
         /** All children of every znode, with a watch. */
@@ -181,13 +179,13 @@ final class PipelinedWalk {
         return true;
     }
 
-    private void await(Node node) throws InterruptedException {
+    private void await(Node node) throws KeeperException, InterruptedException {
         while (node.needsListing || node.missingStats > 0) {
             roundTrip();
         }
     }
 
-    private void roundTrip() throws InterruptedException {
+    private void roundTrip() throws KeeperException, InterruptedException {
         List<Node> nodes = new ArrayList<>();
         List<Sent> inFlight = new ArrayList<>();
         long names = 0;
@@ -207,6 +205,8 @@ final class PipelinedWalk {
         for (int i = 0; i < inFlight.size(); i++) {
             try {
                 inFlight.get(i).receive(next);
+            } catch (KeeperException.ConnectionLossException | KeeperException.SessionExpiredException e) {
+                throw e; // Each further window would wait for another attempt to connect.
             } catch (KeeperException e) {
                 nodes.get(i).code = e.code();
                 nodes.get(i).needsListing = false;
@@ -237,7 +237,9 @@ final class PipelinedWalk {
 
     private void receiveStat(Node node, Response<Stat> response, List<Read> next)
             throws KeeperException, InterruptedException {
-        if (response.code() == Code.OK) {
+        if (response.code() == Code.CONNECTIONLOSS || response.code() == Code.SESSIONEXPIRED) {
+            throw KeeperException.create(response.code(), node.path());
+        } else if (response.code() == Code.OK) {
             node.dataBytes = response.value().getDataLength();
             node.childCount = response.value().getNumChildren();
         }
@@ -275,6 +277,6 @@ final class PipelinedWalk {
     }
 
     private boolean isPaged() {
-        return listing == Listing.PAGES_OF_BRANCHES || listing == Listing.PAGES;
+        return listing == Listing.PAGES_OF_BRANCHES;
     }
 }

@@ -5,7 +5,6 @@ import io.matriarch.admin.batch.PipelinedWalk.Node;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.apache.zookeeper.KeeperException;
@@ -49,80 +48,22 @@ public final class SubtreePaths {
 
     /** Returns {@code root} and its descendants, level by level. */
     public static List<String> byLevel(ZooKeeper client, String root) throws KeeperException, InterruptedException {
-        Levels levels = new Levels(client, Long.MAX_VALUE);
-        PipelinedWalk.run(client, root, Listing.COMPLETE, RequestWindow.DEFAULT_REQUESTS, levels);
-        return levels.paths();
-    }
+        Map<Integer, List<String>> byDepth = new TreeMap<>();
+        PipelinedWalk.run(client, root, Listing.COMPLETE, RequestWindow.DEFAULT_REQUESTS, new PipelinedWalk.Visitor() {
+            private int depth;
 
-    /** Like {@link #byLevel}, but returns empty if the paths have more than {@code maxChars} characters. A missing znode is a leaf. */
-    static Optional<List<String>> byLevelIfSmall(ZooKeeper client, String root, int maxChars)
-            throws KeeperException, InterruptedException {
-        Levels levels = new Levels(client, maxChars);
-        return PipelinedWalk.run(client, root, Listing.PAGES, RequestWindow.DEFAULT_REQUESTS, levels)
-                ? Optional.of(levels.paths())
-                : Optional.empty();
-    }
-
-    /** Collects the paths of each level. */
-    private static final class Levels implements PipelinedWalk.Visitor {
-        private final ZooKeeper client;
-        private final long maxChars;
-        private final Map<Integer, List<String>> byDepth = new TreeMap<>();
-        private int depth;
-        private long chars;
-
-        /** All children of the znode that was just entered, if its page was partial. */
-        private List<String> relisted = List.of();
-
-        Levels(ZooKeeper client, long maxChars) {
-            this.client = client;
-            this.maxChars = maxChars;
-        }
-
-        @Override
-        public List<String> select(ChildPage page) {
-            return page.isPartial() ? List.of() : page.names();
-        }
-
-        @Override
-        public boolean enter(Node node) throws KeeperException, InterruptedException {
-            node.check();
-            String path = node.path();
-            byDepth.computeIfAbsent(depth++, _ -> new ArrayList<>()).add(path);
-            chars += path.length();
-            ChildPage page = node.page();
-            if (page.isPartial()) {
-                double meanChars = Integer.BYTES
-                        + page.names().stream()
-                                .mapToInt(String::length)
-                                .average()
-                                .orElse(0);
-                if (chars + meanChars * page.total() > maxChars) {
-                    return false;
-                }
-                try {
-                    relisted = client.getChildren(path, false);
-                } catch (KeeperException.BadArgumentsException e) {
-                    return false;
-                }
+            @Override
+            public boolean enter(Node node) throws KeeperException {
+                node.check();
+                byDepth.computeIfAbsent(depth++, _ -> new ArrayList<>()).add(node.path());
+                return true;
             }
-            return chars <= maxChars;
-        }
 
-        @Override
-        public List<String> moreChildren(Node node) {
-            List<String> names = relisted;
-            relisted = List.of();
-            return names;
-        }
-
-        @Override
-        public void leave(Node node) {
-            depth--;
-        }
-
-        List<String> paths() {
-            return byDepth.values().stream().flatMap(List::stream).toList();
-        }
+            @Override
+            public void leave(Node node) {
+                depth--;
+            }
+        });
+        return byDepth.values().stream().flatMap(List::stream).toList();
     }
 }

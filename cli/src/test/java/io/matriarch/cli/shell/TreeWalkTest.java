@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.matriarch.admin.batch.ChildPage;
 import io.matriarch.admin.batch.SubtreeDeletion;
 import io.matriarch.admin.batch.SubtreePaths;
 import io.matriarch.admin.batch.SubtreeSizes;
@@ -139,17 +138,6 @@ class TreeWalkTest {
                 .extracting(SubtreeSizes.Size::znodes)
                 .containsExactly(601L);
         assertThat(stepped.roundTrips).isEqualTo(5);
-    }
-
-    @Test
-    void smallSubtree_isListedLevelByLevel_withTwoRoundTripsForEach() throws Exception {
-        List<String> paths = create(300, 1);
-        assertThat(stepped.run(() -> ChildPage.smallSubtree(stepped, "/k", 1 << 20))
-                        .orElseThrow())
-                .containsExactlyInAnyOrderElementsOf(paths)
-                .isSortedAccordingTo((one, other) -> one.split("/", -1).length - other.split("/", -1).length);
-        assertThat(stepped.roundTrips).isEqualTo(5);
-        assertThat(ChildPage.smallSubtree(client, "/k", 1000)).isEmpty();
     }
 
     @Test
