@@ -196,7 +196,7 @@ public final class ZnodeKeeper implements AutoCloseable, SessionListener {
             written = null;
             problem.failed(code, "keeping " + path + ": " + why);
         }
-        if (!ResultCodes.isLoss(code)) { // else connected() follows
+        if (code != Code.SESSIONEXPIRED) { // else connected() follows
             session.later(RETRY_NANOS, this::keepSoon);
         }
         endRound();

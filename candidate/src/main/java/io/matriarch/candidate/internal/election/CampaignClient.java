@@ -257,7 +257,7 @@ final class CampaignClient {
                         -1,
                         (code, path, context) -> keeper.runFor(client, () -> {
                             if (code == OK) {
-                                followUp.deleted(this);
+                                followUp.deleted(effect.path());
                             }
                             events.accept(new CampaignEvent.Withdrawn(effect.generation(), ResultCodes.codeOf(code)));
                         }));

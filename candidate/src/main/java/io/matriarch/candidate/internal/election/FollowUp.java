@@ -60,8 +60,10 @@ public final class FollowUp {
         }
     }
 
-    void deleted(CampaignClient candidate) {
-        if (granted != null && candidate.equals(sender)) {
+    /** Ignores a znode that has replaced the granted one, because another client may have had its turn in between. */
+    void deleted(String path) {
+        Leadership held = granted;
+        if (held != null && held.path().equals(path)) {
             isDeleted = true;
         }
     }
