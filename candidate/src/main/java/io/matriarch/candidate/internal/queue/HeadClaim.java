@@ -51,18 +51,13 @@ final class HeadClaim implements QueueClaim {
         this.mark = layout.taken() + "/" + name;
     }
 
-    /**
-     * Empty if another consumer has the item, it is gone, or the session has expired. Leaves nothing behind unless it succeeds.
-     *
-     * @param progress published with the claim if it is known
-     */
-    static Optional<QueueClaim> tryClaim(
-            Session session, BlockingRequests calls, QueueLayout layout, String name, ClaimProgress progress)
+    /** Empty if another consumer has the item, it is gone, or the session has expired. Leaves nothing behind unless it succeeds. */
+    static Optional<QueueClaim> tryClaim(Session session, BlockingRequests calls, QueueLayout layout, String name)
             throws KeeperException, InterruptedException {
         HeadClaim claim = new HeadClaim(session, calls.client(), layout, name);
         boolean isSettled = false;
         try {
-            Attempt attempt = claim.acquire(calls.on(claim.client), layout, progress);
+            Attempt attempt = claim.acquire(calls.on(claim.client), layout);
             isSettled = attempt != Attempt.ORPHANED;
             return attempt == Attempt.CLAIMED ? Optional.of(claim) : Optional.empty();
         } catch (KeeperException.SessionExpiredException e) {
@@ -81,10 +76,9 @@ final class HeadClaim implements QueueClaim {
         ORPHANED
     }
 
-    private Attempt acquire(BlockingRequests calls, QueueLayout layout, ClaimProgress progress)
-            throws KeeperException, InterruptedException {
+    private Attempt acquire(BlockingRequests calls, QueueLayout layout) throws KeeperException, InterruptedException {
         boolean isCounted = true;
-        BlockingRequests.Outcome outcome = createMark(calls, layout, progress);
+        BlockingRequests.Outcome outcome = calls.multi(claimOps(true));
         if (outcome.failedAt(0, Code.NONODE)) {
             calls.make(layout.taken(), new byte[0]);
             outcome = calls.multi(claimOps(true));
@@ -112,20 +106,6 @@ final class HeadClaim implements QueueClaim {
         }
         int claims = Math.max(1, QueueLayout.claimsOf(name, read.stat()));
         return raiseMarkVersion(calls, claims) || readMark(calls) ? Attempt.CLAIMED : Attempt.LOST;
-    }
-
-    private BlockingRequests.Outcome createMark(BlockingRequests calls, QueueLayout layout, ClaimProgress progress)
-            throws KeeperException, InterruptedException {
-        if (progress.isKnown()) {
-            List<Op> ops = new ArrayList<>(claimOps(true));
-            ops.add(progress.write(layout));
-            BlockingRequests.Outcome outcome = calls.multi(ops);
-            if (outcome.failedOp() != ops.size() - 1) {
-                return outcome;
-            }
-            // An ACL or a quota rejects the progress, which a claim does not need.
-        }
-        return calls.multi(claimOps(true));
     }
 
     /** Returns whether the mark is this claim's. */

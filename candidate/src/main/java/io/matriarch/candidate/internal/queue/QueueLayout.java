@@ -11,7 +11,6 @@ import org.apache.zookeeper.data.Stat;
  * <pre>
  * items/item-UUID-ID-NUMBER                    the head of the queue, ordered by the sequence number
  * items/backlog/BUCKET/item-UUID-ID-NUMBER     the rest; see {@link QueueBacklog}
- * taken                                        its content is the last claim; see {@link ClaimProgress}
  * taken/item-UUID-ID-NUMBER                    ephemeral: a consumer's claim
  * waiting/MILLIS-UUID                          ephemeral: an idle consumer; see {@link IdleConsumer}
  * receipts/receipt-UUID                        see {@code Receipts}
@@ -67,11 +66,6 @@ record QueueLayout(String path) {
         return name.substring(0, name.length() - NUMBER_DIGITS);
     }
 
-    /** The sequence number, which has a fixed length and therefore sorts as text. */
-    static String numberOf(String name) {
-        return name.substring(name.length() - NUMBER_DIGITS);
-    }
-
     /** The claims that reached a consumer. Each of the others has rewritten the item's content, which raises its version. */
     static int deliveriesOf(String name, Stat stat) {
         return Math.max(0, claimsOf(name, stat) - stat.getVersion());
@@ -109,7 +103,7 @@ record QueueLayout(String path) {
 
     /** Returns whether the item's number comes from an exhausted counter. */
     static boolean isUnordered(String name) {
-        return numberOf(name).compareTo(LAST_NUMBER) >= 0;
+        return name.substring(name.length() - NUMBER_DIGITS).compareTo(LAST_NUMBER) >= 0;
     }
 
     private static int compareNumbers(String a, String b) {
