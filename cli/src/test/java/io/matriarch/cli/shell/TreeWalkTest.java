@@ -1,8 +1,8 @@
 package io.matriarch.cli.shell;
 
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.matriarch.admin.batch.SubtreeDeletion;
 import io.matriarch.admin.batch.SubtreePaths;
@@ -79,7 +79,7 @@ class TreeWalkTest {
             Thread walker = Thread.ofPlatform().daemon().start(result);
             while (true) {
                 await().pollInterval(Duration.ofMillis(1))
-                        .atMost(Duration.ofSeconds(120))
+                        .atMost(Duration.ofMinutes(2))
                         .until(() -> result.isDone() || (!held.isEmpty() && walker.getState() == Thread.State.WAITING));
                 if (result.isDone()) {
                     return result.get();

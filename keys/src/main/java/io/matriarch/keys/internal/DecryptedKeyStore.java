@@ -10,6 +10,7 @@ import java.security.KeyStoreException;
 import java.security.KeyStoreSpi;
 import java.security.UnrecoverableKeyException;
 import java.security.cert.Certificate;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.Date;
 import java.util.Enumeration;
@@ -80,7 +81,7 @@ public final class DecryptedKeyStore extends KeyStoreSpi {
 
     @Override
     public @Nullable Date engineGetCreationDate(String alias) {
-        return entries.containsKey(alias) ? new Date(createdMillis) : null;
+        return entries.containsKey(alias) ? Date.from(Instant.ofEpochMilli(createdMillis)) : null;
     }
 
     @Override

@@ -71,7 +71,7 @@ final class ConfirmationTimeout implements SessionListener {
         long endNanos = Lease.endNanos(sentNanos, client.getSessionTimeout());
         if (client instanceof LeaseAwareClient aware) {
             // A renewal can overtake a confirmation that was sent with a create.
-            leasesEndNanos = client == lastConfirmed && leasesEndNanos - endNanos > 0 ? leasesEndNanos : endNanos;
+            leasesEndNanos = client.equals(lastConfirmed) && leasesEndNanos - endNanos > 0 ? leasesEndNanos : endNanos;
             lastConfirmed = client;
             aware.leasesEndAt(leasesEndNanos);
         }

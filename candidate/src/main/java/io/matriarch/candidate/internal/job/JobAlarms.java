@@ -5,9 +5,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /** Watches the wall clock for all idle jobs of a session, with one timer. Thread-safe. */
@@ -16,7 +15,7 @@ final class JobAlarms {
     static final Duration INTERVAL = Duration.ofSeconds(1);
 
     private final Session session;
-    private final Map<CompletableFuture<Void>, Span> alarms = new LinkedHashMap<>();
+    private final IdentityHashMap<CompletableFuture<Void>, Span> alarms = new IdentityHashMap<>();
     private boolean isScheduled;
 
     private record Span(InstantSource clock, Instant from, Instant until) {
