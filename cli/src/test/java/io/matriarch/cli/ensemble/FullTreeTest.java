@@ -55,7 +55,10 @@ class FullTreeTest {
                 assertThat(tree.path("freeBytes").asLong()).isBetween(1L, 15_000L);
                 assertThat(overview(network, address).path("warnings").toString())
                         .contains("heap");
-                assertThat(FourLetterWord.send(network, address, "mntr"))
+                // A response omits the core's metrics if the event loop has not sampled them within 800 ms.
+                assertThat(await().until(
+                                        () -> FourLetterWord.send(network, address, "mntr"),
+                                        text -> text.contains("matriarch_tree_")))
                         .contains("matriarch_tree_heap_limit_bytes\t100000", "matriarch_tree_full_rejections\t1")
                         .contains(
                                 "tree_full_matriarch_overload_events\t1",
