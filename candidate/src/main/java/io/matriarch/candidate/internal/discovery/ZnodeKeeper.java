@@ -12,6 +12,7 @@ import io.matriarch.candidate.internal.znode.ResultCodes;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Op;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Recreates an ephemeral znode at a fixed path after a session expiry or a deletion. It works in rounds on the session's thread: each reads
- * the znode, and corrects it with asynchronous requests. Thread-safe.
+ * the znode, and corrects it with asynchronous requests. The first round expects no znode, and creates it before the read. Thread-safe.
  */
 public final class ZnodeKeeper implements AutoCloseable, SessionListener {
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -43,6 +44,8 @@ public final class ZnodeKeeper implements AutoCloseable, SessionListener {
 
     /** Whether something has changed since the current round started. */
     private boolean needsRound;
+
+    private boolean hasStarted;
 
     private ZnodeKeeper(Session session, String path, byte[] content) {
         this.session = session;
@@ -105,6 +108,16 @@ public final class ZnodeKeeper implements AutoCloseable, SessionListener {
         }
         busyClient = client;
         needsRound = false;
+        if (hasStarted) {
+            read(client);
+        } else {
+            hasStarted = true;
+            // The read sets the watch and checks the owner. It also finds and reports what has prevented the creation.
+            create(client, _ -> read(client));
+        }
+    }
+
+    private void read(ZooKeeper client) {
         watches.stat(client, path, (code, stat) -> resume(client, () -> found(client, code, stat)));
     }
 
@@ -119,7 +132,7 @@ public final class ZnodeKeeper implements AutoCloseable, SessionListener {
 
     private void found(ZooKeeper client, Code code, @Nullable Stat stat) {
         if (code == Code.NONODE) {
-            create(client);
+            create(client, this::created);
         } else if (code != Code.OK || stat == null) {
             failed(code, ResultCodes.text(code));
         } else if (stat.getEphemeralOwner() == 0) {
@@ -136,7 +149,8 @@ public final class ZnodeKeeper implements AutoCloseable, SessionListener {
         }
     }
 
-    private void create(ZooKeeper client) {
+    /** Creates the znode and its missing parents. {@code then} receives NONODE only if the chroot is missing. */
+    private void create(ZooKeeper client, Consumer<Code> then) {
         byte[] next = content;
         written = null;
         Requests.on(client)
@@ -145,24 +159,35 @@ public final class ZnodeKeeper implements AutoCloseable, SessionListener {
                         next,
                         session.acl(),
                         CreateMode.EPHEMERAL,
-                        (code, _, _, _) -> resume(client, () -> created(client, ResultCodes.codeOf(code), next)));
+                        (number, _, _, _) -> resume(client, () -> {
+                            Code code = ResultCodes.codeOf(number);
+                            if (code == Code.NONODE) {
+                                createWithParents(client, then);
+                            } else {
+                                written = code == Code.OK ? next : null;
+                                then.accept(code);
+                            }
+                        }));
     }
 
-    private void created(ZooKeeper client, Code code, byte[] sent) {
+    private void createWithParents(ZooKeeper client, Consumer<Code> then) {
+        ParentCreations.of(session)
+                .createFor(
+                        client,
+                        path,
+                        code -> resume(client, () -> {
+                            if (code == Code.OK) {
+                                create(client, then);
+                            } else {
+                                then.accept(code);
+                            }
+                        }));
+    }
+
+    private void created(Code code) {
         switch (code) {
             // The watch fires either way, and the next round checks the owner.
-            case OK -> succeeded(sent);
-            case NODEEXISTS -> succeeded(null);
-            case NONODE ->
-                ParentCreations.of(session)
-                        .createFor(client, path, result -> resume(client, () -> parentCreated(client, result)));
-            default -> failed(code, ResultCodes.text(code));
-        }
-    }
-
-    private void parentCreated(ZooKeeper client, Code code) {
-        switch (code) {
-            case OK -> create(client);
+            case OK, NODEEXISTS -> succeeded(written);
             case NONODE -> failed(code, ResultCodes.rootMissing(session.chroot()));
             default -> failed(code, ResultCodes.text(code));
         }
