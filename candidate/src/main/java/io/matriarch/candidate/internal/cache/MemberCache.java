@@ -2,6 +2,7 @@ package io.matriarch.candidate.internal.cache;
 
 import io.matriarch.candidate.Member;
 import io.matriarch.candidate.internal.session.Problems;
+import io.matriarch.candidate.internal.session.Requests;
 import io.matriarch.candidate.internal.session.Session;
 import io.matriarch.candidate.internal.session.SessionListener;
 import io.matriarch.candidate.internal.session.WatchScope;
@@ -29,8 +30,9 @@ public final class MemberCache implements AutoCloseable, SessionListener {
     private final Session session;
     private final String path;
     private final View listener;
+    private final boolean watchesContent;
 
-    /** The members that have been read, by name. An entry stays valid until the member's data watch fires. */
+    /** The members that have been read, by name. An entry stays valid until the member's data watch, if any, fires. */
     private final Map<String, Member> known = new HashMap<>();
 
     private final WatchScope watches;
@@ -62,6 +64,22 @@ public final class MemberCache implements AutoCloseable, SessionListener {
     }
 
     public MemberCache(Session session, String path, View listener) {
+        this(session, path, listener, true);
+    }
+
+    /**
+     * Tracks members whose content never changes and whose names are never reused. Each is read once, without a watch.
+     *
+     * @param seen members from an earlier report, which are not read again
+     */
+    public static MemberCache ofImmutable(Session session, String path, View listener, List<Member> seen) {
+        MemberCache cache = new MemberCache(session, path, listener, false);
+        seen.forEach(member -> cache.known.put(ZnodePaths.nameOf(member.path()), member));
+        return cache;
+    }
+
+    private MemberCache(Session session, String path, View listener, boolean watchesContent) {
+        this.watchesContent = watchesContent;
         this.session = session;
         this.path = path;
         this.listener = listener;
@@ -92,7 +110,7 @@ public final class MemberCache implements AutoCloseable, SessionListener {
     /** Lists the members, and reads the content of one of them in turn. */
     private void recheck() {
         list();
-        if (!names.isEmpty()) {
+        if (watchesContent && !names.isEmpty()) {
             rechecked = (rechecked + 1) % names.size();
             changed(path + "/" + List.copyOf(names).get(rechecked));
         }
@@ -239,7 +257,7 @@ public final class MemberCache implements AutoCloseable, SessionListener {
     private void take(List<String> all) {
         Set<String> before = names;
         names = new LinkedHashSet<>(Contenders.of(all).names());
-        before.stream().filter(name -> !names.contains(name)).forEach(name -> watches.release(path + "/" + name));
+        before.stream().filter(name -> !names.contains(name)).forEach(this::left);
         others = all.stream()
                 .filter(name -> SequenceNumber.of(name) == SequenceNumber.NONE)
                 .sorted()
@@ -253,18 +271,32 @@ public final class MemberCache implements AutoCloseable, SessionListener {
         reportIfComplete();
     }
 
+    /** The deletion has fired the member's watch too, and the read that this has queued could only confirm the list. */
+    private void left(String name) {
+        watches.release(path + "/" + name);
+        if (reads.remove(name)) {
+            reading.remove(name);
+        }
+    }
+
     private void read(String name) {
         ZooKeeper client = session.keeper().present();
+        if (client == null || isClosed) {
+            return;
+        }
         int requestGeneration = readGeneration;
-        if (client != null && !isClosed) {
-            watches.getData(
-                    client,
-                    path + "/" + name,
-                    (code, content, stat) -> session.keeper().runFor(client, () -> {
-                        if (requestGeneration == readGeneration) {
-                            answered(name, code, content, stat);
-                        }
-                    }));
+        WatchScope.ReadCallback then = (code, content, stat) -> session.keeper().runFor(client, () -> {
+            if (requestGeneration == readGeneration) {
+                answered(name, code, content, stat);
+            }
+        });
+        if (watchesContent) {
+            watches.getData(client, path + "/" + name, then);
+        } else {
+            Requests.on(client)
+                    .getData(
+                            path + "/" + name,
+                            (code, _, _, content, stat) -> then.accept(ResultCodes.codeOf(code), content, stat));
         }
     }
 

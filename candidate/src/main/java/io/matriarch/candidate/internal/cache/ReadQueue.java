@@ -39,6 +39,11 @@ final class ReadQueue {
         send();
     }
 
+    /** Cancels a read. Returns false if it is not waiting. */
+    boolean remove(String path) {
+        return waiting.remove(path);
+    }
+
     /** Adapts the limit to the content of a reply, before {@link #done}. */
     void received(byte @Nullable [] content) {
         int fitting = content == null ? ceiling : Math.max(1, MAX_BYTES / (content.length + 1));

@@ -40,6 +40,9 @@ public final class BarrierParty implements AutoCloseable {
     /** Matches the members of the current round. */
     private volatile Predicate<Member> isOfRound = member -> true;
 
+    /** The members in the last report. The next wait does not read them again. */
+    private volatile List<Member> seen = List.of();
+
     /** Completes when nothing is left of the calls that were interrupted, timed out or failed. */
     private CompletableFuture<Void> undone = CompletableFuture.completedFuture(null);
 
@@ -101,7 +104,7 @@ public final class BarrierParty implements AutoCloseable {
         membership = null;
         Waiting erasing = new Waiting() {
             @Override
-            public void changed(List<Member> members, List<String> others) {
+            void check(List<Member> members, List<String> others) {
                 if (members.isEmpty() && others.contains(MARK)) {
                     erase(this);
                 } else {
@@ -110,7 +113,7 @@ public final class BarrierParty implements AutoCloseable {
             }
         };
         undone = joined.closeAsync().thenCompose(closed -> {
-            MemberCache watch = new MemberCache(session, path, erasing);
+            MemberCache watch = MemberCache.ofImmutable(session, path, erasing, seen);
             watch.start();
             return erasing.reached.whenComplete((erased, failure) -> watch.close());
         });
@@ -121,7 +124,7 @@ public final class BarrierParty implements AutoCloseable {
         // Fast parties may already have entered the next round.
         Waiting waiting = new Waiting() {
             @Override
-            public void changed(List<Member> members, List<String> others) {
+            void check(List<Member> members, List<String> others) {
                 if (members.stream().noneMatch(isAwaited)) {
                     reached.complete(null);
                 }
@@ -133,7 +136,7 @@ public final class BarrierParty implements AutoCloseable {
         // Every party deletes the marker before it enters again, so the next round's marker cannot exist yet.
         Waiting erasing = new Waiting() {
             @Override
-            public void changed(List<Member> members, List<String> others) {
+            void check(List<Member> members, List<String> others) {
                 if (others.contains(MARK)) {
                     erase(this);
                 } else {
@@ -155,7 +158,7 @@ public final class BarrierParty implements AutoCloseable {
     }
 
     private boolean await(Waiting condition, Duration timeout) throws InterruptedException {
-        try (MemberCache watch = new MemberCache(session, path, condition)) {
+        try (MemberCache watch = MemberCache.ofImmutable(session, path, condition, seen)) {
             watch.start();
             condition.reached.get(Deadline.nanos(timeout), TimeUnit.NANOSECONDS);
             return true;
@@ -170,8 +173,16 @@ public final class BarrierParty implements AutoCloseable {
     }
 
     /** A condition on the barrier's children that a caller waits for. */
-    private abstract static class Waiting implements MemberCache.View {
+    private abstract class Waiting implements MemberCache.View {
         final CompletableFuture<Void> reached = new CompletableFuture<>();
+
+        abstract void check(List<Member> members, List<String> others);
+
+        @Override
+        public final void changed(List<Member> members, List<String> others) {
+            seen = members;
+            check(members, others);
+        }
 
         @Override
         public void refused(String why) {
@@ -185,7 +196,7 @@ public final class BarrierParty implements AutoCloseable {
         }
 
         @Override
-        public void changed(List<Member> members, List<String> others) {
+        void check(List<Member> members, List<String> others) {
             if (others.contains(MARK)) {
                 open(members);
             } else if (members.size() >= parties) {
