@@ -3,7 +3,6 @@ package io.matriarch.backup.restore;
 import io.matriarch.backup.subtree.SavedZnode;
 import io.matriarch.backup.subtree.SourceZnode;
 import io.matriarch.backup.subtree.SourceZnode.Role;
-import io.matriarch.backup.subtree.SparseTree;
 import io.matriarch.backup.subtree.ZnodePaths;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.NodeOwner;
@@ -45,9 +44,8 @@ record TreeZnode(Znode znode, List<Znode> below, Map<Znode, Long> laterSequences
     }
 
     /** Returns the present content, which outlives later changes to the tree. */
-    SparseTree.Content content() {
-        byte[] data = data();
-        return new SparseTree.Content(() -> data, dataBytes(), acl(), mode(), ttlMillis(), czxid());
+    PastContent content() {
+        return new PastContent(znode.data(), acl(), mode(), ttlMillis(), czxid());
     }
 
     @Override

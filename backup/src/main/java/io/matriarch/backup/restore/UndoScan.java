@@ -119,16 +119,8 @@ final class UndoScan implements Archive.Visitor {
         SparseTree.Node node = found.at(path);
         // Clients can create a znode again, so that the session deletes it twice. The first one had the real state.
         if (node.role() != Role.RESTORED || (isOfDeletes && node.dataBytes() == 0 && state.dataBytes() > 0)) {
-            SparseTree.Content content = state.content();
-            node.set(
-                    Role.RESTORED,
-                    new SparseTree.Content(
-                            content.data(),
-                            content.dataBytes(),
-                            originalAcls.getOrDefault(path, content.acl()),
-                            content.mode(),
-                            content.ttlMillis(),
-                            content.czxid()));
+            PastContent content = state.content();
+            node.set(Role.RESTORED, content.withAcl(originalAcls.getOrDefault(path, content.acl())));
         } else if (isOfDeletes && ZnodePaths.sequenceOf(path) >= 0 && znode.createdChildren() == 0) {
             secondItems.add(Map.entry(path, state.content()));
         }

@@ -109,10 +109,10 @@ final class DisplacedItems {
                 plan.queues.add(parent);
             }
         });
+        Set<String> standIns = new HashSet<>();
         for (Map.Entry<String, List<Change>> parent : byParent.entrySet()) {
             Map<List<Object>, Deque<String>> siblings = readSiblings(parent.getKey(), live);
             parent.getValue().sort(Comparator.comparing(Change::path));
-            Set<String> standIns = new HashSet<>();
             for (Change item : parent.getValue()) {
                 byte[] data = item.znode().data();
                 Deque<String> same = siblings.getOrDefault(
@@ -130,8 +130,8 @@ final class DisplacedItems {
                     plan.unchanged++;
                 }
             }
-            plan.keptExtra.removeAll(standIns);
         }
+        plan.keptExtra.removeAll(standIns);
     }
 
     private Map<List<Object>, Deque<String>> readSiblings(String parent, LiveTree live)

@@ -134,12 +134,12 @@ public final class PlanExecutor {
                             .toList());
             waiting.keySet().retainAll(uncreated);
             Set<String> deferred = new HashSet<>(uncreated);
-            List<Change> ready = new ArrayList<>();
-            List<Change> later = new ArrayList<>();
+            List<Change> ready = new CreateList();
+            List<Change> later = new CreateList();
             for (Change create : pending) {
                 boolean isDeferred = deferred.contains(ZnodePath.parentOrRoot(create.path()));
                 (isDeferred ? later : ready).add(create);
-                if (isDeferred) {
+                if (isDeferred && !create.znode().children().isEmpty()) {
                     deferred.add(create.path());
                 }
             }
@@ -172,18 +172,28 @@ public final class PlanExecutor {
     }
 
     private void inBatches(List<Change> changes, TightQuotas quotas) throws IOException, InterruptedException {
-        for (int from = 0, to = 0; from < changes.size(); from = to) {
-            long bytes = changes.get(to++).multiBytes();
-            while (to < changes.size()
-                    && to - from < MAX_BATCH
-                    && bytes + changes.get(to).multiBytes() <= limitBytes
-                    && (changes.get(to).kind() == Kind.DELETE
-                            || !quotas.covers(changes.get(to).path()))) {
-                bytes += changes.get(to++).multiBytes();
+        List<Change> batch = new ArrayList<>();
+        long bytes = 0;
+        for (Change change : changes) {
+            int size = change.multiBytes();
+            boolean fits = batch.size() < MAX_BATCH
+                    && bytes + size <= limitBytes
+                    && (change.kind() == Kind.DELETE || !quotas.covers(change.path()));
+            if (!fits) {
+                flush(batch);
+                bytes = 0;
             }
-            send(unreplaced(
-                    changes.subList(from, to).stream().filter(this::isSendable).toList()));
-            advance(to - from);
+            batch.add(change);
+            bytes += size;
+        }
+        flush(batch);
+    }
+
+    private void flush(List<Change> batch) throws IOException, InterruptedException {
+        if (!batch.isEmpty()) {
+            send(unreplaced(batch.stream().filter(this::isSendable).toList()));
+            advance(batch.size());
+            batch.clear();
         }
     }
 

@@ -3,41 +3,45 @@ package io.matriarch.backup.subtree;
 import io.matriarch.backup.subtree.SourceZnode.Role;
 import io.matriarch.wire.ZnodePath;
 import java.io.IOException;
-import java.util.ArrayDeque;
+import java.nio.charset.StandardCharsets;
+import java.util.AbstractList;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Deque;
-import java.util.HashMap;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
+import java.util.RandomAccess;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.data.ACL;
 import org.jspecify.annotations.Nullable;
 
-/** A source that holds chosen znodes, and connects them to the root. */
+/** A source that holds chosen znodes, and connects them to the root. There can be millions, so it stores names and no paths. */
 public final class SparseTree {
-    private final Map<String, Node> nodes = new HashMap<>();
-
-    /** Supplies a znode's data when it is compared or written. */
-    @FunctionalInterface
-    public interface Data {
-        byte @Nullable [] read() throws IOException;
-    }
+    private final Node root = new Node(new byte[0]);
 
     /** The content of a znode; see {@link SourceZnode}. */
-    public record Content(Data data, int dataBytes, List<ACL> acl, CreateMode mode, long ttlMillis, long czxid) {}
+    public interface Content {
+        byte @Nullable [] data() throws IOException;
+
+        int dataBytes();
+
+        List<ACL> acl();
+
+        CreateMode mode();
+
+        long ttlMillis();
+
+        long czxid();
+    }
 
     /** One znode. It is {@link SourceZnode.Role#REQUIRED} until it gets its content. */
     public static final class Node implements SourceZnode {
-        private final String name;
-        private List<Node> children = List.of();
+        private final byte[] name;
+        private @Nullable Children children;
         private Role role = Role.REQUIRED;
         private @Nullable Content content;
         private long nextSequence;
 
-        private Node(String name) {
+        private Node(byte[] name) {
             this.name = name;
         }
 
@@ -55,12 +59,12 @@ public final class SparseTree {
         }
 
         private Content content() {
-            return Objects.requireNonNull(content, name);
+            return Objects.requireNonNull(content, this::name);
         }
 
         @Override
         public String name() {
-            return name;
+            return new String(name, StandardCharsets.UTF_8);
         }
 
         @Override
@@ -70,7 +74,7 @@ public final class SparseTree {
 
         @Override
         public byte @Nullable [] data() throws IOException {
-            return content().data().read();
+            return content().data();
         }
 
         @Override
@@ -105,38 +109,104 @@ public final class SparseTree {
 
         @Override
         public List<Node> children() {
-            return children;
+            return children == null ? List.of() : children;
         }
     }
 
-    /** Creates a tree that has only the root. */
-    public SparseTree() {
-        nodes.put(ZnodePaths.ROOT, new Node(""));
+    /** The children of one znode in the order of their addition. A HashMap would need more memory than the children themselves. */
+    private static final class Children extends AbstractList<Node> implements RandomAccess {
+        private final List<Node> nodes = new ArrayList<>(1);
+
+        /** A hash table with linear probing that is at most half full. A slot holds an index into {@link #nodes} plus 1, or 0. */
+        private int[] slots = new int[2];
+
+        @Nullable
+        Node find(byte[] name) {
+            int entry = slots[slotOf(name)];
+            return entry == 0 ? null : nodes.get(entry - 1);
+        }
+
+        Node addNamed(byte[] name) {
+            if (2 * nodes.size() == slots.length) {
+                slots = new int[2 * slots.length];
+                for (int i = 0; i < nodes.size(); i++) {
+                    slots[slotOf(nodes.get(i).name)] = i + 1;
+                }
+            }
+            int slot = slotOf(name);
+            nodes.add(new Node(name));
+            slots[slot] = nodes.size();
+            return nodes.getLast();
+        }
+
+        /** Returns the slot that has the name, or else the free slot for it. */
+        private int slotOf(byte[] name) {
+            // Arrays.hashCode gives numbered names adjacent values, which would form long runs.
+            long hash = 0;
+            for (byte next : name) {
+                hash = (Long.rotateLeft(hash, 23) + next) * 0x9E3779B97F4A7C15L;
+            }
+            int slot = (int) (hash >>> Long.numberOfLeadingZeros(slots.length - 1L));
+            while (slots[slot] != 0 && !Arrays.equals(nodes.get(slots[slot] - 1).name, name)) {
+                slot = (slot + 1) & (slots.length - 1);
+            }
+            return slot;
+        }
+
+        @Override
+        public Node get(int index) {
+            return nodes.get(index);
+        }
+
+        @Override
+        public int size() {
+            return nodes.size();
+        }
     }
 
     /** Returns the paths of all znodes. */
-    public Set<String> paths() {
-        return Collections.unmodifiableSet(nodes.keySet());
+    public List<String> paths() {
+        List<String> paths = new ArrayList<>(List.of(ZnodePaths.ROOT));
+        List<Node> nodes = new ArrayList<>(List.of(root));
+        for (int i = 0; i < nodes.size(); i++) {
+            for (Node child : nodes.get(i).children()) {
+                nodes.add(child);
+                paths.add(ZnodePath.childOf(paths.get(i), child.name()));
+            }
+        }
+        return paths;
     }
 
     public @Nullable Node find(String path) {
-        return nodes.get(path);
+        return descend(path, false);
     }
 
     /** Returns the znode at {@code path}, and adds it and its ancestors if necessary. */
     public Node at(String path) {
-        Deque<String> missing = new ArrayDeque<>();
-        String known = path;
-        for (; !nodes.containsKey(known); known = ZnodePath.parentOrRoot(known)) {
-            missing.push(known);
-        }
-        Node node = Objects.requireNonNull(nodes.get(known));
-        for (String added : missing) {
-            Node child = new Node(ZnodePath.nameOf(added));
-            node.children = node.children.isEmpty() ? new ArrayList<>() : node.children;
-            node.children.add(child);
-            nodes.put(added, child);
+        return Objects.requireNonNull(descend(path, true));
+    }
+
+    private @Nullable Node descend(String path, boolean addsMissing) {
+        byte[] bytes = path.getBytes(StandardCharsets.UTF_8);
+        Node node = root;
+        for (int from = 1; from < bytes.length; ) {
+            int to = from;
+            while (to < bytes.length && bytes[to] != '/') {
+                to++;
+            }
+            byte[] name = Arrays.copyOfRange(bytes, from, to);
+            Children children = node.children;
+            Node child = children == null ? null : children.find(name);
+            if (child == null) {
+                if (!addsMissing) {
+                    return null;
+                }
+                children = children == null ? new Children() : children;
+                node.children = children;
+                child = children.addNamed(name);
+            }
             node = child;
+            from = to + 1;
         }
         return node;
     }

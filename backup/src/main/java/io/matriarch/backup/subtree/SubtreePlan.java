@@ -7,7 +7,7 @@ import java.util.Set;
 
 /** The differences between a source and the running ensemble, and the writes that remove them. Parents precede their children. */
 public final class SubtreePlan {
-    public final List<Change> creates = new ArrayList<>();
+    public final List<Change> creates = new CreateList();
     public final List<Change> dataChanges = new ArrayList<>();
     public final List<Change> aclChanges = new ArrayList<>();
     public final List<Change> deletes = new ArrayList<>();

@@ -53,7 +53,22 @@ public final class SubtreePlanner {
     private final Set<String> needed = new HashSet<>();
 
     /** A path in the running ensemble and its znode in the source; null if it has none. */
-    private record Pair(String path, @Nullable SourceZnode saved) {}
+    private sealed interface Pair {
+        String path();
+
+        @Nullable
+        SourceZnode saved();
+    }
+
+    private record At(String path, @Nullable SourceZnode saved) implements Pair {}
+
+    /** Shares the parent's path with its siblings, because a whole level of the tree waits at once. */
+    private record Child(String parent, SourceZnode saved) implements Pair {
+        @Override
+        public String path() {
+            return ZnodePath.childOf(parent, saved.name());
+        }
+    }
 
     private record Lag(SourceZnode saved, long counter) {}
 
@@ -67,7 +82,7 @@ public final class SubtreePlanner {
 
     /** Plans to write {@code root} at {@code target}, whose parent must exist. */
     public SubtreePlan plan(SourceZnode root, String target) throws IOException, InterruptedException {
-        waiting.add(new Pair(target, root));
+        waiting.add(new At(target, root));
         long compared = 0;
         while (!waiting.isEmpty()) {
             Map<String, Pair> window = new LinkedHashMap<>();
@@ -127,7 +142,7 @@ public final class SubtreePlanner {
         extra.stream()
                 .map(name -> ZnodePath.childOf(path, name))
                 .filter(child -> !ZnodePaths.isReserved(child))
-                .forEach(child -> waiting.add(new Pair(child, null)));
+                .forEach(child -> waiting.add(new At(child, null)));
         if (stat != null
                 && LiveZnode.nextSequence(stat) < saved.nextSequence()
                 && (saved.role() == Role.RESTORED || hasItems(saved))) {
@@ -311,9 +326,7 @@ public final class SubtreePlanner {
             keepAncestors(path);
         } else if (save(path, now, now.acl())) {
             plan.deletes.add(Change.of(Kind.DELETE, path, null, stat));
-            now.children().stream()
-                    .sorted()
-                    .forEach(name -> waiting.add(new Pair(ZnodePath.childOf(path, name), null)));
+            now.children().stream().sorted().forEach(name -> waiting.add(new At(ZnodePath.childOf(path, name), null)));
         } else {
             keepAncestors(path);
         }
@@ -329,7 +342,7 @@ public final class SubtreePlanner {
     /** Plans a subtree that does not exist, or whose root is {@code replaced}, without reading from the ensemble. */
     private void planSubtree(String root, SourceZnode savedRoot, @Nullable Stat replaced)
             throws IOException, InterruptedException {
-        Deque<Pair> missing = new ArrayDeque<>(List.of(new Pair(root, savedRoot)));
+        Deque<Pair> missing = new ArrayDeque<>(List.of(new At(root, savedRoot)));
         for (Stat stat = replaced; !missing.isEmpty(); stat = null) {
             Pair pair = missing.removeFirst();
             SourceZnode saved = Objects.requireNonNull(pair.saved());
@@ -340,8 +353,9 @@ public final class SubtreePlanner {
                                 + ZnodePath.childOf(
                                         pair.path(), saved.children().get(0).name()));
             }
-            List<Pair> children = children(pair.path(), saved);
-            planCreate(pair.path(), saved, children.size(), stat);
+            String path = pair.path();
+            List<Pair> children = children(path, saved);
+            planCreate(path, saved, children.size(), stat);
             missing.addAll(children);
         }
     }
@@ -428,13 +442,13 @@ public final class SubtreePlanner {
         }
         List<Pair> children = new ArrayList<>();
         for (SourceZnode child : saved.children()) {
-            String to = ZnodePath.childOf(path, child.name());
             if (child.role() == Role.EPHEMERAL) {
                 plan.ephemerals++;
             } else if (child.role() == Role.DELIVERED) {
                 plan.delivered++;
-            } else if (policy.extras() == Extras.IGNORE || !ZnodePaths.isReserved(to)) {
-                children.add(new Pair(to, child));
+            } else if (policy.extras() == Extras.IGNORE
+                    || !ZnodePaths.isReserved(ZnodePath.childOf(path, child.name()))) {
+                children.add(new Child(path, child));
             }
         }
         return children;

@@ -305,7 +305,9 @@ public final class SubtreeReader implements Closeable {
             return null;
         }
         try {
-            ByteBuffer encoded = StandardCharsets.UTF_8.newEncoder().encode(CharBuffer.wrap(currentString("data")));
+            // The encoder has a fast path only for an array.
+            CharBuffer text = CharBuffer.wrap(currentString("data").toCharArray());
+            ByteBuffer encoded = StandardCharsets.UTF_8.newEncoder().encode(text);
             byte[] data = new byte[encoded.remaining()];
             encoded.get(data);
             return data;

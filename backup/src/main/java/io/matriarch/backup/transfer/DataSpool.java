@@ -1,6 +1,5 @@
 package io.matriarch.backup.transfer;
 
-import io.matriarch.backup.subtree.SparseTree;
 import io.matriarch.backup.subtree.SubtreeException;
 import io.matriarch.storage.TextFiles;
 import java.io.Closeable;
@@ -10,30 +9,49 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 import org.apache.zookeeper.KeeperException.Code;
 import org.jspecify.annotations.Nullable;
 
-/** Holds the data of an import's znodes: the first megabytes in memory, and the rest in a private file that has no name. */
+/** Holds the data of an import's znodes: the last megabytes in memory, and the rest in a private file that has no name. */
 final class DataSpool implements Closeable {
-    private static final long MAX_HEAP_BYTES = 8 << 20;
+    private static final int MAX_HEAP_BYTES = 8 << 20;
 
-    private long heapBytes;
+    /** A channel copies each write into native memory of the same size. */
+    private static final int MAX_WRITE_BYTES = 256 << 10;
+
+    /** The data that follows the file's. No znode's data is split between the two. */
+    private byte[] tail = new byte[0];
+
+    private int tailBytes;
     private long fileBytes;
     private @Nullable FileChannel file;
 
-    SparseTree.Data add(byte @Nullable [] data) throws IOException {
-        if (data == null || data.length == 0 || heapBytes + data.length <= MAX_HEAP_BYTES) {
-            heapBytes += data == null ? 0 : data.length;
-            return () -> data;
+    /** Appends {@code data}, and returns its offset. */
+    long add(byte[] data) throws IOException {
+        long offset = fileBytes + tailBytes;
+        if (data.length > MAX_HEAP_BYTES - tailBytes) {
+            write(tail, tailBytes);
+            tailBytes = 0;
+            write(data, data.length);
+            return offset;
         }
-        long offset = fileBytes;
-        int length = data.length;
+        int end = tailBytes + data.length;
+        if (end > tail.length) {
+            tail = Arrays.copyOf(tail, Math.min(MAX_HEAP_BYTES, 2 * end));
+        }
+        System.arraycopy(data, 0, tail, tailBytes, data.length);
+        tailBytes = end;
+        return offset;
+    }
+
+    private void write(byte[] data, int length) throws SubtreeException {
         try {
-            FileChannel channel = open();
-            for (ByteBuffer rest = ByteBuffer.wrap(data); rest.hasRemaining(); ) {
-                fileBytes += channel.write(rest, fileBytes);
+            for (int done = 0; done < length; ) {
+                ByteBuffer part = ByteBuffer.wrap(data, done, Math.min(MAX_WRITE_BYTES, length - done));
+                done += open().write(part, fileBytes + done);
             }
-            return () -> read(channel, offset, length);
+            fileBytes += length;
         } catch (IOException e) {
             throw new SubtreeException(
                     Code.SYSTEMERROR,
@@ -54,10 +72,15 @@ final class DataSpool implements Closeable {
         return file;
     }
 
-    private static byte[] read(FileChannel channel, long offset, int length) throws IOException {
+    /** Returns the data of one call to {@link #add}. */
+    byte[] read(long offset, int length) throws IOException {
+        if (offset >= fileBytes) {
+            int from = (int) (offset - fileBytes);
+            return Arrays.copyOfRange(tail, from, from + length);
+        }
         ByteBuffer data = ByteBuffer.allocate(length);
         while (data.hasRemaining()) {
-            if (channel.read(data, offset + data.position()) < 0) {
+            if (open().read(data, offset + data.position()) < 0) {
                 throw new EOFException("the temporary file was truncated");
             }
         }

@@ -19,8 +19,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.regex.Pattern;
+import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.proto.CreateTTLRequest;
 import org.apache.zookeeper.proto.SetDataRequest;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +36,10 @@ final class ImportFile {
      */
     private static final Pattern SEQUENTIAL = Pattern.compile("(?:\\D0\\d{9}|0{5}\\d{5})$");
 
+    /** More than the fixed fields of a request, or of an ACL entry. */
+    private static final int FIELD_BYTES = 64;
+
+    private final int maxRequestBytes;
     private final String root;
     private final String target;
     private final @Nullable Privacy privacy;
@@ -41,6 +48,46 @@ final class ImportFile {
 
     /** One znode, without its data, for each combination of ACL and mode. The znodes share its ACL. */
     private final Map<List<Object>, SavedZnode> samples = new HashMap<>();
+
+    private final Map<Shared, Shared> distinct = new HashMap<>();
+
+    /** The part of the content that many znodes have in common. */
+    private record Shared(DataSpool spool, List<ACL> acl, CreateMode mode, long ttlMillis) {}
+
+    /** The content of one znode, whose data is in the spool. */
+    private record Spooled(Shared shared, long offset, int length) implements SparseTree.Content {
+        static final int NO_DATA = -1;
+
+        @Override
+        public byte @Nullable [] data() throws IOException {
+            return length == NO_DATA ? null : shared.spool.read(offset, length);
+        }
+
+        @Override
+        public int dataBytes() {
+            return Math.max(0, length);
+        }
+
+        @Override
+        public List<ACL> acl() {
+            return shared.acl;
+        }
+
+        @Override
+        public CreateMode mode() {
+            return shared.mode;
+        }
+
+        @Override
+        public long ttlMillis() {
+            return shared.ttlMillis;
+        }
+
+        @Override
+        public long czxid() {
+            return 0;
+        }
+    }
 
     /**
      * Reads and validates the whole file.
@@ -52,6 +99,7 @@ final class ImportFile {
             Path file, @Nullable String target, @Nullable List<ACL> replacementAcl, BufferLimit limit, DataSpool spool)
             throws IOException, ZnodeCommandException {
         this.replacementAcl = replacementAcl;
+        this.maxRequestBytes = BufferLimit.requestBytes(limit.settings());
         try (SubtreeReader reader = SubtreeReader.open(file)) {
             this.root = reader.root();
             this.privacy = reader.privacy();
@@ -78,9 +126,23 @@ final class ImportFile {
                     "the ACL of " + pathInFile + " has a masked password hash, which nobody can match;"
                             + " export it as a user with the ADMIN permission, or replace the ACLs with -a");
         }
-        // Data that is too large for a create is written separately.
-        RequestSize.check(limit, path, new CreateTTLRequest(path, null, znode.acl(), 0, 0));
-        RequestSize.check(limit, path, new SetDataRequest(path, znode.data(), 0));
+        if (upperBoundBytes(znode) > maxRequestBytes) {
+            // Data that is too large for a create is written separately.
+            RequestSize.check(limit, path, new CreateTTLRequest(path, null, znode.acl(), 0, 0));
+            RequestSize.check(limit, path, new SetDataRequest(path, znode.data(), 0));
+        }
+    }
+
+    /** Bounds the size of any request for the znode, without the cost of serializing it. A character needs at most three bytes. */
+    private static long upperBoundBytes(SavedZnode znode) {
+        byte[] data = znode.data();
+        long bytes = FIELD_BYTES + 3L * znode.path().length() + (data == null ? 0 : data.length);
+        for (ACL entry : znode.acl()) {
+            Id id = entry.getId();
+            bytes += FIELD_BYTES
+                    + 3L * (id.getScheme().length() + String.valueOf(id.getId()).length());
+        }
+        return bytes;
     }
 
     private void add(SavedZnode znode, DataSpool spool) throws IOException {
@@ -88,17 +150,15 @@ final class ImportFile {
         SavedZnode sample = samples.computeIfAbsent(
                 List.of(znode.acl(), znode.mode()),
                 kind -> new SavedZnode(path, null, znode.acl(), znode.mode(), znode.ttlMillis()));
+        Shared shared = distinct.computeIfAbsent(
+                new Shared(spool, sample.acl(), znode.mode(), znode.ttlMillis()), Function.identity());
         byte[] data = znode.data();
         tree.at(path)
                 .set(
                         SourceZnode.Role.RESTORED,
-                        new SparseTree.Content(
-                                spool.add(data),
-                                data == null ? 0 : data.length,
-                                sample.acl(),
-                                znode.mode(),
-                                znode.ttlMillis(),
-                                0));
+                        data == null
+                                ? new Spooled(shared, 0, Spooled.NO_DATA)
+                                : new Spooled(shared, spool.add(data), data.length));
         SparseTree.Node parent = tree.at(ZnodePath.parentOrRoot(path));
         if (SEQUENTIAL.matcher(path).find() && parent.role() == SourceZnode.Role.RESTORED) {
             parent.raiseSequence(ZnodePaths.sequenceOf(path) + 1);
