@@ -2,6 +2,7 @@ package io.matriarch.cli.elect;
 
 import io.matriarch.admin.leader.CandidateZnode;
 import io.matriarch.admin.leader.ElectionQueue;
+import io.matriarch.admin.leader.ElectionReader;
 import io.matriarch.admin.leader.ElectionSearch;
 import io.matriarch.admin.leader.ElectionState;
 import io.matriarch.admin.leader.JobState;
@@ -10,6 +11,7 @@ import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -27,16 +29,12 @@ record ElectionListing(List<Row> rows, List<String> unreadable, boolean isComple
         ElectionSearch search = ElectionSearch.run(client, parent, MAX_ROWS);
         List<Row> rows = new ArrayList<>();
         List<String> unreadable = new ArrayList<>(search.unreadable());
-        for (String path : search.paths().stream().sorted().toList()) {
-            try {
-                ElectionState state =
-                        ElectionState.readOrEmpty(client, path, ElectionQueue.Selection.LEADER_AND_NEXT, null);
-                if (state.exists()) {
-                    rows.add(row(path, state));
-                }
-            } catch (KeeperException.NoAuthException e) {
-                unreadable.add(path);
-            }
+        List<String> paths = search.paths().stream().sorted().toList();
+        List<Optional<List<Row>>> found = new ElectionReader(client, ElectionQueue.Selection.LEADER_AND_NEXT)
+                .read(paths, (path, state) -> state.exists() ? List.of(row(path, state)) : List.<Row>of());
+        for (int i = 0; i < paths.size(); i++) {
+            String path = paths.get(i);
+            found.get(i).ifPresentOrElse(rows::addAll, () -> unreadable.add(path));
         }
         return new ElectionListing(rows, unreadable, search.isComplete());
     }
