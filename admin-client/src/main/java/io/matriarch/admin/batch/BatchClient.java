@@ -249,6 +249,11 @@ public final class BatchClient extends ZooKeeper {
         return code == Code.OK;
     }
 
+    /** Returns the prefix that the client adds to each path; empty for none. */
+    String chroot() {
+        return chroot;
+    }
+
     private String onServer(String path) {
         return path.equals("/") && !chroot.isEmpty() ? chroot : chroot + path;
     }

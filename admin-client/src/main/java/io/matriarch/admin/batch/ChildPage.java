@@ -45,6 +45,11 @@ public record ChildPage(List<String> names, int total) {
             first = window.children(virtual, false);
         }
 
+        /** Whether {@link #await} will return empty. */
+        boolean needsFullListing() throws InterruptedException {
+            return self.code() == Code.OK && namesake.code() == Code.NONODE && first.code() != Code.OK;
+        }
+
         /** Returns empty if the caller needs a full listing. */
         Optional<ChildPage> await() throws KeeperException, InterruptedException {
             if (self.code() == Code.NONODE) {
@@ -65,8 +70,9 @@ public record ChildPage(List<String> names, int total) {
         // Breadth-first, so that an unreadable znode near the root stops a deletion before a large branch starts it.
         List<String> paths = new ArrayList<>(List.of(root));
         long chars = root.length();
+        PageReader pages = new PageReader(client, paths);
         for (int i = 0; i < paths.size(); i++) {
-            ChildPage page = first(client, paths.get(i));
+            ChildPage page = pages.next();
             List<String> names = page.names;
             if (page.isPartial()) {
                 double meanChars = Integer.BYTES

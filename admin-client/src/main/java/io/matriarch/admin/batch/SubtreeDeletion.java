@@ -32,7 +32,7 @@ public final class SubtreeDeletion {
     /** A znode with more children is probably a queue, whose children are leaves. */
     private static final int WIDE_CHILDREN = 10_000;
 
-    /** A multi stays far below jute.maxbuffer, because the client adds its chroot to each path, and a character can need three bytes. */
+    /** A multi stays far below this client's jute.maxbuffer, because the server's can be lower, and a character can need three bytes. */
     private static final int MULTIS_PER_BUFFER = 16;
 
     private static final int MAX_MULTI_BYTES = 64 << 10;
@@ -44,6 +44,10 @@ public final class SubtreeDeletion {
     private final int rootVersion;
     private final int maxRequests;
     private final int maxMultiBytes;
+
+    /** Zero for a client that does not reveal its chroot, as that of zkCli.sh. */
+    private final int chrootChars;
+
     private final LongConsumer progress;
     private final List<String> queued = new ArrayList<>();
     /** The deletes whose responses have not been counted, oldest first. */
@@ -53,6 +57,7 @@ public final class SubtreeDeletion {
     private long deleted;
     private boolean isRootGone;
     private boolean isReplyLost;
+    private boolean hasLostMulti;
 
     /**
      * Prepares one deletion.
@@ -76,12 +81,18 @@ public final class SubtreeDeletion {
         this.maxRequests = maxRequests;
         this.maxMultiBytes =
                 Math.min(MAX_MULTI_BYTES, BufferLimit.requestBytes(client.getClientConfig()) / MULTIS_PER_BUFFER);
+        this.chrootChars = client instanceof BatchClient batch ? batch.chroot().length() : 0;
         this.progress = progress;
     }
 
     /** The number of confirmed deletes. If the outcome is unknown, more znodes may have been deleted. */
     public long deleted() {
         return deleted;
+    }
+
+    /** Whether the connection was lost during a multi with several deletes. A server closes it if a request is too large. */
+    public boolean hasLostMulti() {
+        return hasLostMulti;
     }
 
     /** Returns the effect of {@link #run}, also if it has failed. */
@@ -194,7 +205,10 @@ public final class SubtreeDeletion {
         for (int next = 0; next < items.size(); ) {
             int first = next;
             for (long bytes = 0; next < items.size() && next - first < maxRequests; next++) {
-                bytes += BYTES_PER_PATH + prefixChars + items.get(next).length();
+                bytes += BYTES_PER_PATH
+                        + chrootChars
+                        + prefixChars
+                        + items.get(next).length();
                 if (bytes > maxMultiBytes && next > first) {
                     break;
                 }
@@ -214,6 +228,7 @@ public final class SubtreeDeletion {
         } catch (KeeperException e) {
             if (WriteErrors.outcomeOf(e.code()) == Outcome.UNKNOWN) {
                 isReplyLost = true;
+                hasLostMulti = e.code() == Code.CONNECTIONLOSS && paths.size() > 1;
                 throw e;
             }
             return false;

@@ -40,6 +40,9 @@ public final class ZnodeTrees {
             throws KeeperException, InterruptedException {
         List<String> paths = SubtreePaths.byLevel(client, root);
         Stat stat = new Stat();
+        // The first error must leave all later znodes unchanged. A multi cannot set ACLs, and a write in flight cannot
+        // be
+        // recalled.
         for (String path : paths) {
             stat = client.setACL(path, acl, version);
         }

@@ -1,5 +1,6 @@
 package io.matriarch.cli.shell;
 
+import io.matriarch.admin.batch.SubtreeDeletion;
 import io.matriarch.admin.report.LimitHints;
 import java.util.Optional;
 import org.apache.zookeeper.KeeperException;
@@ -37,7 +38,8 @@ final class ErrorMessages {
     }
 
     /** Explains why {@code deleteall} stopped after {@code deleted} znodes. */
-    static ShellException ofDeletion(KeeperException e, String root, long deleted) {
+    static ShellException ofDeletion(KeeperException e, String root, SubtreeDeletion deletion) {
+        long deleted = deletion.deleted();
         String path = Optional.ofNullable(e.getPath()).orElse(root);
         String text = text(e, path);
         if (e.code() == KeeperException.Code.NOAUTH && path.equals(root) && deleted > 0) {
@@ -51,11 +53,14 @@ final class ErrorMessages {
         } else if (e.code() == KeeperException.Code.BADARGUMENTS && !isReserved(path)) {
             text += "; the list of children exceeds the server's memory limit: upgrade that server, or raise its -Xmx";
         }
-        return ShellException.failed(
-                e.code().name(),
-                deleted == 0
-                        ? text
-                        : text + ". Znodes deleted so far: at least " + deleted + "; run deleteall again to continue");
+        if (deleted > 0) {
+            text += ". Znodes deleted so far: at least " + deleted + "; run deleteall again to continue";
+        }
+        if (deletion.hasLostMulti()) {
+            text += ". If this happens again, the server's jute.maxbuffer may be too low for a multi;"
+                    + " -b 1 deletes one znode at a time";
+        }
+        return ShellException.failed(e.code().name(), text);
     }
 
     private static boolean isReserved(String path) {

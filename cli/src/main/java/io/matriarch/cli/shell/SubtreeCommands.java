@@ -65,7 +65,7 @@ final class SubtreeCommands {
                 deletion.run();
                 return deletion.deleted();
             } catch (KeeperException e) {
-                throw ErrorMessages.ofDeletion(e, path, deletion.deleted()).with(deletion.outcome());
+                throw ErrorMessages.ofDeletion(e, path, deletion).with(deletion.outcome());
             } finally {
                 progress.clear();
             }

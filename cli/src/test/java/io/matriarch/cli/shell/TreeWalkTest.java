@@ -4,6 +4,8 @@ import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.matriarch.admin.batch.BatchClient;
+import io.matriarch.admin.batch.ChildPage;
 import io.matriarch.admin.batch.SubtreeDeletion;
 import io.matriarch.admin.batch.SubtreePaths;
 import io.matriarch.admin.batch.SubtreeSizes;
@@ -35,7 +37,10 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZKUtil;
 import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooDefs.Perms;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.client.ZKClientConfig;
+import org.apache.zookeeper.data.ACL;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -141,6 +146,56 @@ class TreeWalkTest {
     }
 
     @Test
+    void smallSubtree_needsAtMostThreeRoundTripsForEachLevel() throws Exception {
+        create(300, 1);
+        assertThat(stepped.run(() -> ChildPage.smallSubtree(stepped, "/k", 1 << 20)))
+                .hasValueSatisfying(paths -> assertThat(paths).hasSize(601));
+        assertThat(stepped.roundTrips).isLessThanOrEqualTo(9);
+    }
+
+    @Test
+    void smallSubtree_staysBreadthFirstAcrossWindows() throws Exception {
+        List<String> paths = create(3, 600, 2);
+        List<String> listed = ChildPage.smallSubtree(client, "/k", 1 << 20).orElseThrow();
+        assertThat(listed.stream().sorted().toList()).isEqualTo(paths);
+        assertThat(listed.subList(1, listed.size()).stream()
+                        .map(path -> listed.indexOf(path.substring(0, path.lastIndexOf('/'))))
+                        .toList())
+                .isSorted();
+    }
+
+    @Test
+    void smallSubtree_reportsTheLimitOrAnUnreadableZnode_whicheverComesFirst() throws Exception {
+        create(3, 600);
+        List<String> parents =
+                ChildPage.smallSubtree(client, "/k", 1 << 20).orElseThrow().subList(1, 4);
+        client.setACL(parents.get(1), Collections.singletonList(new ACL(Perms.ADMIN, Ids.ANYONE_ID_UNSAFE)), -1);
+        assertThat(ChildPage.smallSubtree(client, "/k", 1000)).isEmpty();
+        assertThatThrownBy(() -> ChildPage.smallSubtree(client, "/k", 7000))
+                .isInstanceOf(KeeperException.NoAuthException.class)
+                .hasMessageContaining(parents.get(1));
+    }
+
+    @Test
+    void smallSubtree_requestsOnlyOneLongListingAtATime() throws Exception {
+        create(5, 1001);
+        assertThat(stepped.run(() -> ChildPage.smallSubtree(stepped, "/k", 1000)))
+                .isEmpty();
+        // A stat for each of the six parents, and at most four requests for the page of the root and of one child.
+        assertThat(stepped.requests.get()).isLessThanOrEqualTo(6 + 2 * 4);
+    }
+
+    @Test
+    void setAcl_leavesTheZnodesAfterAnErrorUnchanged() throws Exception {
+        create(1, 1, 1);
+        client.setACL("/k/n0", Ids.READ_ACL_UNSAFE, -1);
+        assertThat(BatchOperationsTest.run(server.connectString(), "setAcl -R /k world:anyone:ra"))
+                .contains("NOAUTH", "/k/n0", "exit 1");
+        assertThat(client.exists("/k", false).getAversion()).isEqualTo(1);
+        assertThat(client.exists("/k/n0/n0", false).getAversion()).isZero();
+    }
+
+    @Test
     void listing_needsTwoRoundTripsForEachLevel() throws Exception {
         List<String> paths = create(300, 1);
         List<String> listed = new ArrayList<>();
@@ -236,6 +291,44 @@ class TreeWalkTest {
             } finally {
                 cut.close();
             }
+        }
+    }
+
+    @Test
+    void deletion_suggestsSingleDeletesAfterALostMulti() throws Exception {
+        create(3, 1);
+        PrintWriter ignored = new PrintWriter(new StringWriter());
+        Screen screen = new Screen(ignored, ignored, Screen.Style.PLAIN, false);
+        try (ClientProxy proxy = new ClientProxy(server.server(1).clientPort())) {
+            ZooKeeper cut = new ZooKeeper(proxy.connectString(), 30_000, _ -> {});
+            try {
+                proxy.dropRequest(OpCode.MULTI);
+                assertThatThrownBy(() -> SubtreeCommands.DeleteAll.drain(cut, screen, "/k", 1000))
+                        .isInstanceOfSatisfying(
+                                ShellException.class, e -> assertThat(e.text()).contains("jute.maxbuffer", "-b 1"));
+            } finally {
+                cut.close();
+            }
+        }
+        assertThat(SubtreeCommands.DeleteAll.drain(client, screen, "/k", 1)).isEqualTo(7);
+    }
+
+    @Test
+    void deletion_countsTheChrootInTheSizeOfAMulti() throws Exception {
+        String chroot = client.create("/" + "c".repeat(2000), null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        client.create(chroot + "/k", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        for (int i = 0; i < 3; i++) {
+            client.multi(Collections.nCopies(
+                    200, Op.create(chroot + "/k/n", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL)));
+        }
+        ZooKeeper below =
+                BatchClient.open(server.connectString() + chroot, 30_000, _ -> {}, false, new ZKClientConfig());
+        try {
+            SubtreeDeletion deletion = deletion(below);
+            deletion.run();
+            assertThat(deletion.deleted()).isEqualTo(601);
+        } finally {
+            below.close();
         }
     }
 
