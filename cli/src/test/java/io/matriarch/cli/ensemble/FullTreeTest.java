@@ -49,17 +49,19 @@ class FullTreeTest {
 
                 assertThatThrownBy(() -> create(client, "/more", 20_000))
                         .isInstanceOf(KeeperException.BadArgumentsException.class);
-                assertThat(status(ensemble)).contains("heap", "-Xmx", "5 znodes", "97 KB limit", "left");
-                JsonNode tree = overview(network, address).path("tree");
-                assertThat(tree.path("limitBytes").asLong()).isEqualTo(100_000);
+                // The leader's limit differs slightly until the followers have reported theirs for this tree.
+                await().untilAsserted(() ->
+                        assertThat(status(ensemble)).contains("heap", "-Xmx", "5 znodes", "97 KB limit", "left"));
+                JsonNode tree = await().until(
+                                () -> overview(network, address).path("tree"),
+                                found -> found.path("limitBytes").asLong() == 100_000);
                 assertThat(tree.path("freeBytes").asLong()).isBetween(1L, 15_000L);
                 assertThat(overview(network, address).path("warnings").toString())
                         .contains("heap");
-                // A response omits the core's metrics if the event loop has not sampled them within 800 ms.
                 assertThat(await().until(
                                         () -> FourLetterWord.send(network, address, "mntr"),
-                                        text -> text.contains("matriarch_tree_")))
-                        .contains("matriarch_tree_heap_limit_bytes\t100000", "matriarch_tree_full_rejections\t1")
+                                        text -> text.contains("matriarch_tree_heap_limit_bytes\t100000")))
+                        .contains("matriarch_tree_full_rejections\t1")
                         .contains(
                                 "tree_full_matriarch_overload_events\t1",
                                 "client_evicted_matriarch_overload_events\t0");
