@@ -20,6 +20,7 @@
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-candidate</artifactId></dependency>
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-harness</artifactId></dependency>
     <dependency><groupId>org.apache.curator</groupId><artifactId>curator-recipes</artifactId></dependency>
+    <dependency><groupId>org.apache.curator</groupId><artifactId>curator-x-discovery</artifactId></dependency>
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
     <dependency><groupId>org.apache.commons</groupId><artifactId>commons-statistics-descriptive</artifactId><version>${commons-statistics.version}</version></dependency>
     <dependency><groupId>org.apache.commons</groupId><artifactId>commons-statistics-interval</artifactId><version>${commons-statistics.version}</version></dependency>

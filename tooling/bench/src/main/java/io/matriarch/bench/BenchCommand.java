@@ -15,6 +15,7 @@ import io.matriarch.bench.minority.MinorityCommand;
 import io.matriarch.bench.report.ReportRun;
 import io.matriarch.bench.run.Build;
 import io.matriarch.bench.run.Machine;
+import io.matriarch.bench.scaling.ScalingCommand;
 import io.matriarch.bench.wan.PrivateNetwork;
 import io.matriarch.bench.wan.WanBenchmark;
 import io.matriarch.bench.wan.WanOptions;
@@ -61,7 +62,8 @@ import picocli.CommandLine.Spec;
             FairnessCommand.class,
             JoinCommand.class,
             KillsCommand.class,
-            MinorityCommand.class
+            MinorityCommand.class,
+            ScalingCommand.class
         },
         description = "Benchmarks Matriarch and Apache ZooKeeper on this machine and compares the results.")
 public final class BenchCommand implements Callable<Integer> {

@@ -1,7 +1,6 @@
 package io.matriarch.bench.commands;
 
 import io.matriarch.bench.run.Build;
-import io.matriarch.bench.run.ExternalCommand;
 import io.matriarch.bench.run.Runner;
 import io.matriarch.bench.summary.Ratio;
 import io.matriarch.bench.summary.Statistics;
@@ -100,11 +99,7 @@ public final class CommandsCommand implements Callable<Integer> {
     private Path prepared(String name) throws IOException, InterruptedException {
         try {
             Build found = Build.find(name, Installation.home().orElse(Path.of(".")));
-            if (Files.exists(found.launcher().resolveSibling("../lib/matriarch.jar"))) {
-                ExternalCommand.run(found.launcher().toString(), "prepare");
-            } else {
-                found.prepare(spec.commandLine().getErr()::println);
-            }
+            found.prepare(spec.commandLine().getErr()::println);
             return found.launcher();
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);

@@ -6,10 +6,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 
-/** A version of Matriarch to measure. Only its launcher is used, so its module layout does not matter. */
+/** A version of Matriarch to measure. Only its launcher and its jar are used, so its module layout does not matter. */
 public record Build(String label, Path launcher) {
     private static final Path LAUNCHER = Path.of("bin", "matriarch");
     private static final Path CACHE = Path.of("target", "bench-compare");
+    private static final String TARBALL_JAR = "../lib/matriarch.jar";
+    private static final String CHECKOUT_JAR = "../cli/target/launcher/matriarch.jar";
 
     /**
      * Finds the checkout in a directory, or exports a commit to the cache. The repository's sources, index and refs are not changed.
@@ -62,9 +64,18 @@ public record Build(String label, Path launcher) {
         }
     }
 
-    /** Builds the jar and the class archive, unless they are up to date. */
+    /** Returns the jar that the launcher runs, which includes the client library. A checkout has it after {@link #prepare}. */
+    public Path jar() {
+        return launcher.resolveSibling(isTarball() ? TARBALL_JAR : CHECKOUT_JAR).normalize();
+    }
+
+    private boolean isTarball() {
+        return Files.exists(launcher.resolveSibling(TARBALL_JAR));
+    }
+
+    /** Builds the jar of a checkout and the class archives, unless they are up to date. */
     public void prepare(Consumer<String> progress) throws IOException, InterruptedException {
-        try (ExternalCommand build = new ExternalCommand(launcher.toString(), "build")) {
+        try (ExternalCommand build = new ExternalCommand(launcher.toString(), isTarball() ? "prepare" : "build")) {
             build.finish(line -> progress.accept(label + ": " + line));
         }
     }
