@@ -28,6 +28,8 @@ final class Backoff {
     /** The window, in attempts. */
     private long attempts;
 
+    private long unitNanos;
+    private long pauseNanos;
     private long resumedNanos;
     private long endedNanos;
 
@@ -48,17 +50,24 @@ final class Backoff {
 
     /** Returns the pause after a conflict at {@code nowNanos}, whose read and write took {@code attemptNanos}. */
     long nextNanos(long nowNanos, long attemptNanos, RandomGenerator random) {
-        long unitNanos = Math.clamp(attemptNanos, 1, MAX_ATTEMPT_NANOS);
+        unitNanos = Math.clamp(attemptNanos, 1, MAX_ATTEMPT_NANOS);
         if (gapNanos > unitNanos) { // the session leaves room for others anyway
             attempts = 0;
         }
         boolean wasCalm = nowNanos - resumedNanos > CALM_ATTEMPTS * unitNanos;
         attempts = Math.clamp(wasCalm ? attempts / GROWTH : attempts * GROWTH, FIRST_ATTEMPTS, MAX_ATTEMPTS);
         long windowNanos = Math.min(attempts * unitNanos, MAX_WINDOW_NANOS);
-        long pauseNanos = random.nextLong(isWaiting ? windowNanos / GROWTH : windowNanos);
+        pauseNanos = random.nextLong(isWaiting ? windowNanos / GROWTH : windowNanos);
         resumedNanos = nowNanos + pauseNanos;
         gapNanos = 0;
         isWaiting = true;
         return pauseNanos;
+    }
+
+    /** Records the writes of others during the last pause. Rivals that leave the counter mostly idle need no long turns. */
+    void resumed(int writes) {
+        if (2 * unitNanos * writes < pauseNanos) {
+            attempts /= GROWTH * GROWTH;
+        }
     }
 }

@@ -7,19 +7,29 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the counters for which a session competes with others, from a conflict until the session stops adding. During that time, each
- * receipt is kept for the next addition, which deletes it in its own transaction. Any other receipt is deleted at once. Thread-safe.
+ * Tracks the bursts of a session's additions. After a conflict, and in a loop, each receipt is kept for the next addition, which deletes it
+ * in its own transaction. Any other receipt is deleted at once. Thread-safe.
  */
 final class Contention implements SessionListener {
+    /** A few additions in a row are not a loop, and leave no receipt behind if the process then exits. */
+    static final int MIN_LOOP_ADDITIONS = 8;
+
     /** A burst ends at most two of these intervals after its last addition. */
     private static final Duration IDLE_AFTER = Duration.ofMillis(100);
 
+    /** The longest time between two additions of a loop. An addition by another client hardly fits into it. */
+    private static final Duration LOOP_GAP = Duration.ofNanos(200_000);
+
     private final Session session;
     private final long idleNanos;
+    private final long loopGapNanos;
+    private final CountDownLatch closed = new CountDownLatch(1);
 
     /** By the path of the counter. */
     private final Map<String, Burst> bursts = new HashMap<>();
@@ -27,14 +37,20 @@ final class Contention implements SessionListener {
     private boolean isFollowing;
     private boolean isClosing;
 
-    /** Additions to one counter in quick succession, of which the first had a conflict. */
+    /** Additions to one counter in quick succession. */
     private static final class Burst {
         final Backoff backoff = new Backoff();
 
         @Nullable
         String receipt;
 
-        boolean isAdding = true;
+        boolean keepsReceipts;
+
+        /** The additions that have ended since the last gap. */
+        long loopAdditions;
+
+        long endedNanos;
+        boolean isAdding;
 
         /** Whether an addition has ended since the timer was set. */
         boolean wasUsed;
@@ -43,45 +59,65 @@ final class Contention implements SessionListener {
         boolean hasTimer;
     }
 
-    Contention(Session session, Duration idleAfter) {
+    Contention(Session session, Duration idleAfter, Duration loopGap) {
         this.session = session;
         this.idleNanos = idleAfter.toNanos();
+        this.loopGapNanos = loopGap.toNanos();
     }
 
     /** The instance that belongs to {@code session}. */
     static Contention of(Session session) {
-        return session.shared(Contention.class, () -> new Contention(session, IDLE_AFTER));
+        return session.shared(Contention.class, () -> new Contention(session, IDLE_AFTER, LOOP_GAP));
     }
 
-    /** A session runs one addition at a time for each counter. */
-    synchronized void additionStarted(String counter) {
-        Burst burst = bursts.get(counter);
-        if (burst != null) {
-            burst.isAdding = true;
-            burst.backoff.additionStarted(System.nanoTime());
+    /** Returns whether the addition directly follows another. A session runs one addition at a time for each counter. */
+    synchronized boolean additionStarted(String counter) {
+        if (!isFollowing) {
+            session.follow(this);
+            isFollowing = true;
         }
+        long nowNanos = System.nanoTime();
+        Burst burst = burst(counter);
+        burst.isAdding = true;
+        burst.backoff.additionStarted(nowNanos);
+        if (nowNanos - burst.endedNanos > loopGapNanos) {
+            burst.loopAdditions = 0;
+        }
+        burst.keepsReceipts |= burst.loopAdditions >= MIN_LOOP_ADDITIONS;
+        return burst.loopAdditions > 0;
     }
 
     synchronized void additionEnded(String counter) {
-        Burst burst = bursts.get(counter);
-        if (burst != null) {
-            burst.isAdding = false;
-            burst.wasUsed = true;
-            burst.backoff.additionEnded(System.nanoTime());
-            if (!burst.hasTimer) {
-                setTimer(counter, burst);
-            }
+        Burst burst = burst(counter);
+        burst.isAdding = false;
+        burst.wasUsed = true;
+        burst.loopAdditions++;
+        burst.endedNanos = System.nanoTime();
+        burst.backoff.additionEnded(burst.endedNanos);
+        if (!burst.hasTimer) {
+            setTimer(counter, burst);
         }
     }
 
-    /** Records a conflict of the running addition, and returns the nanoseconds for which it should pause. */
+    /** Records a conflict of the running addition, and returns the nanoseconds for which it should {@link #pause}. */
     synchronized long conflict(String counter, long attemptNanos) {
-        if (!isFollowing) {
-            isFollowing = true;
-            session.follow(this);
-        }
-        Burst burst = bursts.computeIfAbsent(counter, _ -> new Burst());
+        Burst burst = burst(counter);
+        burst.keepsReceipts = true;
         return burst.backoff.nextNanos(System.nanoTime(), attemptNanos, ThreadLocalRandom.current());
+    }
+
+    /** Returns early if the session is closed. */
+    void pause(long nanos) throws InterruptedException {
+        boolean _ = closed.await(nanos, TimeUnit.NANOSECONDS);
+    }
+
+    /** Records how many writes others have made during the pause of the running addition. */
+    synchronized void resumed(String counter, int writes) {
+        burst(counter).backoff.resumed(writes);
+    }
+
+    private Burst burst(String counter) {
+        return bursts.computeIfAbsent(counter, _ -> new Burst());
     }
 
     /** Returns a receipt that the caller must delete or {@linkplain #dispose dispose} of, or null. */
@@ -95,7 +131,7 @@ final class Contention implements SessionListener {
         String surplus;
         synchronized (this) {
             Burst burst = bursts.get(counter);
-            surplus = burst == null || isClosing ? receipt : exchange(burst, receipt);
+            surplus = burst == null || !burst.keepsReceipts || isClosing ? receipt : exchange(burst, receipt);
         }
         delete(surplus);
     }
@@ -136,6 +172,11 @@ final class Contention implements SessionListener {
         }
         ended.forEach(burst -> delete(burst.receipt));
         return CompletableFuture.completedFuture(null);
+    }
+
+    @Override
+    public void closed() {
+        closed.countDown();
     }
 
     private void delete(@Nullable String receipt) {

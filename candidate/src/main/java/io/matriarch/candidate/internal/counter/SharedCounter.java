@@ -9,7 +9,6 @@ import io.matriarch.candidate.internal.znode.ResultCodes;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Op;
@@ -23,12 +22,21 @@ public final class SharedCounter {
     /** Limits the reads of {@link #readAfterChange} where an fsync takes much longer than a round trip. */
     private static final int MAX_POLLS = 16;
 
+    /**
+     * A loop reads only the versions that are multiples of this number. Other clients can write only during such a read, because they must
+     * read first too.
+     */
+    static final int READ_INTERVAL = 2;
+
     private final Session session;
     private final CounterVersions versions;
     private final BlockingRequests calls;
     private final Receipts receipts;
     private final Contention contention;
     private final String path;
+
+    /** A write on {@code version} that has lost against another. */
+    private record Conflict(int version, long attemptNanos) {}
 
     public SharedCounter(Session session, String path) {
         this(session, path, Contention.of(session));
@@ -58,9 +66,9 @@ public final class SharedCounter {
         // number.
         try (LockWaiters.Ticket ticket = LockWaiters.of(session).join("add " + path, 1)) {
             ticket.awaitTurn(TimeLimit.none(session));
-            contention.additionStarted(path);
+            boolean isLoop = contention.additionStarted(path);
             try {
-                return addInTurn(number);
+                return addInTurn(number, isLoop);
             } finally {
                 contention.additionEnded(path);
             }
@@ -69,67 +77,118 @@ public final class SharedCounter {
         }
     }
 
-    /** Writing on the last known version would save the read, but a loop of additions would then starve all other clients. */
-    private long addInTurn(long number) throws KeeperException, InterruptedException {
-        long attemptNanos = 0;
+    private long addInTurn(long number, boolean isLoop) throws KeeperException, InterruptedException {
+        Conflict conflict = null;
+        CounterVersions.Version known = versions.latest(path);
+        String receipt = isLoop && known != null && skipsRead(known) ? contention.takeReceipt(path) : null;
+        if (known != null && receipt != null) {
+            // The receipt of the last addition proves that the znode has not been replaced or restored since.
+            long startNanos = System.nanoTime();
+            BlockingRequests.Outcome outcome = write(known, known.value() + number, receipt);
+            if (outcome.failedOp() != 1) {
+                if (outcome.isOk(Code.BADVERSION)) {
+                    return added(known, number);
+                }
+                conflict = pauseAfterConflict(known, System.nanoTime() - startNanos);
+            }
+        }
         while (true) {
             long startNanos = System.nanoTime();
-            BlockingRequests.Znode current = read().orElse(null);
+            CounterVersions.Version current = readVersion();
             long readNanos = System.nanoTime() - startNanos;
-            if (current != null && attemptNanos > 0) {
-                current = readAfterChange(current, startNanos + attemptNanos);
+            if (current != null && conflict != null) {
+                contention.resumed(path, current.number() - conflict.version());
+                current = readAfterChange(current, conflict.attemptNanos());
             }
             if (current == null) {
                 calls.make(path, new byte[Long.BYTES]);
                 continue;
             }
-            long sum = valueOf(current) + number;
             long writeStartNanos = System.nanoTime();
-            if (write(current, sum)) {
-                versions.remember(path, versionOf(current).next(sum));
-                return sum;
+            if (write(current, current.value() + number)) {
+                return added(current, number);
             }
-            attemptNanos = readNanos + System.nanoTime() - writeStartNanos;
-            TimeUnit.NANOSECONDS.sleep(contention.conflict(path, attemptNanos));
+            conflict = pauseAfterConflict(current, readNanos + System.nanoTime() - writeStartNanos);
         }
     }
 
+    /** Curator's clients give up after a few conflicts, so a loop always reads a counter that has had a plain write. */
+    private static boolean skipsRead(CounterVersions.Version version) {
+        return version.plainWrites() == 0 && version.number() % READ_INTERVAL != 0;
+    }
+
+    private long added(CounterVersions.Version base, long number) {
+        CounterVersions.Version next = base.next(base.value() + number);
+        versions.remember(path, next);
+        return next.value();
+    }
+
+    private Conflict pauseAfterConflict(CounterVersions.Version base, long attemptNanos) throws InterruptedException {
+        contention.pause(contention.conflict(path, attemptNanos));
+        return new Conflict(base.number(), attemptNanos);
+    }
+
     /**
-     * Reads until another addition completes, for about as long as one takes. A read at any other moment probably misses a write that is
-     * being logged, and a write based on it would be a wasted transaction.
+     * Reads until an addition completes after which a loop reads too, or no addition comes. At any other moment, another write is probably
+     * in flight, and this session's would be a wasted transaction.
      */
-    private BlockingRequests.@Nullable Znode readAfterChange(BlockingRequests.Znode first, long untilNanos)
+    private CounterVersions.@Nullable Version readAfterChange(CounterVersions.Version first, long attemptNanos)
+            throws KeeperException, InterruptedException {
+        CounterVersions.Version current = first;
+        for (int i = 0; i < READ_INTERVAL; i++) {
+            CounterVersions.Version next = poll(current, System.nanoTime() + attemptNanos);
+            if (next == null || next.number() == current.number() || !skipsRead(next)) {
+                return next;
+            }
+            current = next;
+        }
+        return current;
+    }
+
+    private CounterVersions.@Nullable Version poll(CounterVersions.Version first, long untilNanos)
             throws KeeperException, InterruptedException {
         for (int i = 0; i < MAX_POLLS && System.nanoTime() - untilNanos < 0; i++) {
-            BlockingRequests.Znode next = read().orElse(null);
-            if (next == null || next.stat().getMzxid() != first.stat().getMzxid()) {
+            CounterVersions.Version next = readVersion();
+            if (next == null || next.czxid() != first.czxid() || next.number() != first.number()) {
                 return next;
             }
         }
         return first;
     }
 
-    private boolean write(BlockingRequests.Znode current, long value) throws KeeperException, InterruptedException {
-        byte[] content = ByteBuffer.allocate(Long.BYTES).putLong(value).array();
-        Op update = Op.setData(path, content, current.stat().getVersion());
+    /** Returns false after a conflict. */
+    private boolean write(CounterVersions.Version base, long value) throws KeeperException, InterruptedException {
         String previous = contention.takeReceipt(path);
-        if (previous == null) {
-            return attempt(List.of(update)).isOk(Code.BADVERSION);
+        if (previous != null) {
+            BlockingRequests.Outcome outcome = write(base, value, previous);
+            if (outcome.failedOp() != 1) {
+                return outcome.isOk(Code.BADVERSION);
+            }
         }
+        return attempt(List.of(update(base, value))).isOk(Code.BADVERSION);
+    }
+
+    /** Operation 1 deletes the {@code previous} receipt. It fails if the receipt is gone, or this client may not delete it. */
+    private BlockingRequests.Outcome write(CounterVersions.Version base, long value, String previous)
+            throws KeeperException, InterruptedException {
         boolean mayRemain = true;
         try {
-            BlockingRequests.Outcome outcome = attempt(List.of(update, Op.delete(previous, -1)));
-            if (outcome.failedOp() == 1) { // the receipt is gone, or this client may not delete it
-                mayRemain = false;
-                return attempt(List.of(update)).isOk(Code.BADVERSION);
-            }
-            mayRemain = outcome.code() != Code.OK;
-            return outcome.isOk(Code.BADVERSION);
+            BlockingRequests.Outcome outcome = attempt(List.of(update(base, value), Op.delete(previous, -1)));
+            mayRemain = outcome.code() != Code.OK && outcome.failedOp() != 1;
+            return outcome;
         } finally {
             if (mayRemain) {
                 contention.dispose(path, previous);
             }
         }
+    }
+
+    private Op update(CounterVersions.Version base, long value) {
+        return Op.setData(path, ByteBuffer.allocate(Long.BYTES).putLong(value).array(), base.number());
+    }
+
+    private CounterVersions.@Nullable Version readVersion() throws KeeperException, InterruptedException {
+        return read().map(this::versionOf).orElse(null);
     }
 
     private BlockingRequests.Outcome attempt(List<Op> ops) throws KeeperException, InterruptedException {
@@ -172,7 +231,7 @@ public final class SharedCounter {
         }
         CounterVersions.Version found = versionOf(znode);
         if (known.isAheadOf(found.value())) {
-            if (!write(znode, known.value())) {
+            if (!write(found, known.value())) {
                 return;
             }
             found = found.next(known.value());

@@ -71,6 +71,15 @@ class BackoffTest {
     }
 
     @Test
+    void pauseInWhichTheCounterWasMostlyIdle_shrinksTheWindow() {
+        saturate();
+        backoff.resumed(1000);
+        assertThat(conflictAfter(3, 0)).isEqualTo(1024);
+        backoff.resumed(100);
+        assertThat(conflictAfter(3, 0)).isEqualTo(128);
+    }
+
+    @Test
     void attemptThatSatOutAnOutage_causesNoLongPause() {
         assertThat(backoff.nextNanos(0, Duration.ofMinutes(1).toNanos(), LONGEST))
                 .isEqualTo(Duration.ofMillis(320).toNanos());

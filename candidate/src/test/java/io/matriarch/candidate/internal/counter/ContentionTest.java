@@ -39,7 +39,7 @@ class ContentionTest extends TwoSessions {
     /** Returns a counter at 11, whose first write has lost against a plain write such as Curator's. */
     private SharedCounter afterConflict(Duration idleAfter) throws Exception {
         Session session = Internals.of(one);
-        SharedCounter counter = new SharedCounter(session, PATH, new Contention(session, idleAfter));
+        SharedCounter counter = new SharedCounter(session, PATH, new Contention(session, idleAfter, Duration.ZERO));
         AtomicBoolean isFirst = new AtomicBoolean(true);
         proxy.intercept(request -> {
             if (request.operation() == ZooDefs.OpCode.multi && isFirst.getAndSet(false)) {
