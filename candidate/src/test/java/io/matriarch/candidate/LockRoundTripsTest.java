@@ -40,6 +40,12 @@ class LockRoundTripsTest extends TwoSessions {
     /** The creates, transactions, deletes and lists without a watch that the client has been given. */
     private final List<String> sent = new CopyOnWriteArrayList<>();
 
+    /** The parents of the znodes whose leases the client has renewed. */
+    private final List<String> renewed = new CopyOnWriteArrayList<>();
+
+    /** The paths of the reads with a watch. */
+    private final List<String> watched = new CopyOnWriteArrayList<>();
+
     private final List<Hold> holds = new CopyOnWriteArrayList<>();
 
     private record Hold(int operation, String prefix, CompletableFuture<Void> released) {}
@@ -71,6 +77,8 @@ class LockRoundTripsTest extends TwoSessions {
             String path = ops.iterator().next().getPath();
             if (!path.contains("_c_")) {
                 sent.add("check " + path);
+            } else {
+                renewed.add(parentOf(path));
             }
             super.multi(ops, then, context);
         }
@@ -79,6 +87,22 @@ class LockRoundTripsTest extends TwoSessions {
         public void getChildren(String path, boolean watch, AsyncCallback.ChildrenCallback then, Object context) {
             sent.add("list " + path);
             super.getChildren(path, watch, then, context);
+        }
+
+        @Override
+        public void getChildren(String path, Watcher watcher, AsyncCallback.ChildrenCallback then, Object context) {
+            if (watcher != null) {
+                watched.add(path);
+            }
+            super.getChildren(path, watcher, then, context);
+        }
+
+        @Override
+        public void getData(String path, Watcher watcher, AsyncCallback.DataCallback then, Object context) {
+            if (watcher != null) {
+                watched.add(path);
+            }
+            super.getData(path, watcher, then, context);
         }
 
         @Override
@@ -102,6 +126,8 @@ class LockRoundTripsTest extends TwoSessions {
         session.lock("/lock").acquire().close();
         session.semaphore("/pool", 1).tryAcquire(TIMEOUT).orElseThrow().close();
         sent.clear();
+        renewed.clear();
+        watched.clear();
     }
 
     @AfterEach
@@ -139,14 +165,14 @@ class LockRoundTripsTest extends TwoSessions {
         CompletableFuture<Void> create = hold(OpCode.create2, "/lock");
         FutureTask<HeldLock> acquired = new FutureTask<>(session.lock("/lock")::acquire);
         new Thread(acquired).start();
-        await().untilAsserted(() -> assertThat(sent).containsExactly("create /lock", "check /lock", "list /lock"));
+        await().untilAsserted(() -> assertThat(sent).containsExactly("create /lock", "list /lock"));
         create.complete(null);
 
         HeldLock held = acquired.get();
         String znode = "/lock/" + observer.getChildren("/lock", false).getFirst();
         assertThat(held.fencingToken()).isEqualTo(observer.exists(znode, false).getCzxid());
         held.close();
-        assertThat(sent).containsExactly("create /lock", "check /lock", "list /lock", "delete /lock");
+        assertThat(sent).containsExactly("create /lock", "list /lock", "delete /lock");
     }
 
     @Test
@@ -178,12 +204,7 @@ class LockRoundTripsTest extends TwoSessions {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        OpCode.create2 + ", REQUEST",
-        OpCode.create2 + ", REPLY",
-        OpCode.multi + ", REPLY",
-        OpCode.getChildren + ", REPLY"
-    })
+    @CsvSource({OpCode.create2 + ", REQUEST", OpCode.create2 + ", REPLY", OpCode.getChildren + ", REPLY"})
     void lockWhoseConnectionIsCut_hasExactlyOneZnode(int operation, ClientProxy.Cut cut) throws Exception {
         AtomicBoolean isCut = cutOnce(operation, "/lock", cut);
         HeldLock held = session.lock("/lock").tryAcquire(TIMEOUT).orElseThrow();
@@ -204,14 +225,13 @@ class LockRoundTripsTest extends TwoSessions {
     void freePermit_takesTwoRoundTripsToAcquire_andOneToRelease() throws Exception {
         CompletableFuture<Void> turn = hold(OpCode.create2, "/pool/line");
         FutureTask<Optional<HeldLock>> acquired = startPermit(TIMEOUT);
-        await().untilAsserted(() -> assertThat(sent)
-                .containsExactly("create /pool/line", "check /pool/line", "list /pool/line", "list /pool/permits"));
+        await().untilAsserted(() ->
+                assertThat(sent).containsExactly("create /pool/line", "list /pool/line", "list /pool/permits"));
         sent.clear();
         CompletableFuture<Void> permit = hold(OpCode.create2, "/pool/permits");
         turn.complete(null);
-        await().untilAsserted(() -> assertThat(sent)
-                .containsExactly(
-                        "create /pool/permits", "check /pool/permits", "list /pool/permits", "delete /pool/line"));
+        await().untilAsserted(() ->
+                assertThat(sent).containsExactly("create /pool/permits", "list /pool/permits", "delete /pool/line"));
         sent.clear();
         permit.complete(null);
 
@@ -219,6 +239,40 @@ class LockRoundTripsTest extends TwoSessions {
         assertThat(observer.getChildren("/pool/line", false)).isEmpty();
         taken.close();
         assertThat(sent).containsExactly("delete /pool/permits");
+    }
+
+    @Test
+    void permit_setsNoWatchBeforeTheCallerHasIt() throws Exception {
+        CompletableFuture<Void> release = hold(OpCode.delete, "/pool/line");
+        FutureTask<Optional<HeldLock>> acquired = startPermit(TIMEOUT);
+        await().until(() -> renewed.contains("/pool/permits"));
+        assertThat(watched).allMatch(path -> path.startsWith("/pool/line"));
+        release.complete(null);
+
+        HeldLock taken = acquired.get().orElseThrow();
+        String znode =
+                "/pool/permits/" + observer.getChildren("/pool/permits", false).getFirst();
+        await().until(() -> server.watchedPaths("/pool").containsAll(List.of("/pool", znode)));
+        observer.delete(znode, -1);
+        taken.whenReleased().get();
+    }
+
+    @Test
+    void callerThatHasSeenAQueue_listsNoPermitsBeforeItsTurn() throws Exception {
+        two.semaphore("/pool", 1).tryAcquire(TIMEOUT).orElseThrow();
+        new Thread(new FutureTask<>(() -> two.semaphore("/pool", 1).tryAcquire(TIMEOUT))).start();
+        await().until(() -> observer.getChildren("/pool/line", false).size() == 1);
+        FutureTask<Optional<HeldLock>> first = startPermit(TIMEOUT);
+        await().until(() -> watched.stream().anyMatch(path -> path.startsWith("/pool/line/")));
+        first.cancel(true);
+        await().until(() -> sent.contains("delete /pool/line"));
+        sent.clear();
+        watched.clear();
+
+        startPermit(TIMEOUT);
+
+        await().until(() -> watched.stream().anyMatch(path -> path.startsWith("/pool/line/")));
+        assertThat(sent).contains("create /pool/line").doesNotContain("list /pool/permits");
     }
 
     @Test

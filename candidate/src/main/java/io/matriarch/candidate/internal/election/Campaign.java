@@ -130,9 +130,7 @@ final class Campaign {
         if (isFinished) {
             return Deadline.NEVER;
         }
-        long nanos =
-                Deadline.earlier(Deadline.earlier(retryAtNanos, restUntilNanos), tenure.deadlineNanos(isConnected));
-        return isConnected ? Deadline.earlier(nanos, position.deadlineNanos()) : nanos;
+        return Deadline.earlier(Deadline.earlier(retryAtNanos, restUntilNanos), tenure.deadlineNanos(isConnected));
     }
 
     /** Whether the candidacy has ended. All later events are ignored. */
@@ -274,9 +272,6 @@ final class Campaign {
 
         @Override
         public void on(CampaignEvent.Listed event) {
-            if (!event.isConfirmed()) {
-                tenure.forgetCreation();
-            }
             switch (event.code()) {
                 case OK -> found(event.names());
                 case NONODE -> missing(own::createWithParents);
@@ -295,6 +290,7 @@ final class Campaign {
             } else if (event.ephemeralOwner() != sessionId && !settings.naming().isProtected()) {
                 missing(own::create); // the parent was recreated, and another candidate has got the same name
             } else if (event.ephemeralOwner() != sessionId) {
+                tenure.forgetCreation();
                 tenure.end(EndReason.ZNODE_LOST, "its znode belongs to another session");
                 retryLater(own.path() + " belongs to session " + HexIds.of(event.ephemeralOwner()) + ", not to "
                         + HexIds.of(sessionId));
@@ -376,7 +372,10 @@ final class Campaign {
         public void on(CampaignEvent.NodeChanged event) {
             if (position.isWatched(event.path())) {
                 list(false);
-                if (isConnected && intent == Intent.PARTICIPATE && !event.path().equals(own.path())) {
+                if (isConnected
+                        && intent == Intent.PARTICIPATE
+                        && !event.path().equals(own.path())
+                        && !tenure.isCreationRecent(now, timeoutMillis)) {
                     // The list will probably show that this candidate is first.
                     tenure.prepare(now, own.path(), timeoutMillis);
                 }
@@ -404,8 +403,13 @@ final class Campaign {
                 if (settings.isPreemptible() && tenure.lease() != null) {
                     list(false);
                 }
-            } else if (isConnected) {
-                position.watchIfDue(now);
+            }
+        }
+
+        @Override
+        public void on(CampaignEvent.WatchRequested event) {
+            if (isConnected) { // else the list after the reconnect leads to the watch
+                position.watchIfPutOff();
             }
         }
 

@@ -9,7 +9,6 @@ import io.matriarch.candidate.internal.session.WatchScope;
 import io.matriarch.candidate.internal.znode.ResultCodes;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -117,6 +116,9 @@ final class CampaignClient {
 
     void granted(Leadership leadership) {
         followUp.granted(this, leadership);
+        if (queue.settings().isPipelined()) {
+            renewals.granted(keeper.client(), leadership);
+        }
     }
 
     void createAndList(CampaignEffect.CreateAndList effect) {
@@ -142,18 +144,13 @@ final class CampaignClient {
                                             stat == null ? 0 : stat.getEphemeralOwner(),
                                             stat == null ? 0 : stat.getCzxid()));
                         });
-        AtomicBoolean isConfirmed = new AtomicBoolean();
-        if (pipelining.mayBeFree(queue.settings())) {
-            renewals.confirmInOrder(client, parent, () -> isConfirmed.set(true));
-        }
         isWaiting = false;
         boolean isListSent = queue.lists()
                 .listLock(
                         client,
                         parent,
                         null,
-                        (code, names) -> deliver(
-                                client, new CampaignEvent.Listed(effect.generation(), code, names, isConfirmed.get())));
+                        (code, names) -> deliver(client, new CampaignEvent.Listed(effect.generation(), code, names)));
         if (isListSent) {
             followUp.sendBehind(this, client);
         }

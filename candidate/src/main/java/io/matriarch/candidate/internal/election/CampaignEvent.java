@@ -64,12 +64,8 @@ sealed interface CampaignEvent {
         }
     }
 
-    /** A list of the candidates. {@code isConfirmed} means that the confirmation of a {@link CampaignEffect.CreateAndList} committed. */
-    record Listed(int generation, Code code, List<String> names, boolean isConfirmed) implements Reply {
-        Listed(int generation, Code code, List<String> names) {
-            this(generation, code, names, false);
-        }
-
+    /** A list of the candidates. */
+    record Listed(int generation, Code code, List<String> names) implements Reply {
         @Override
         public void dispatchTo(Handler handler) {
             handler.on(this);
@@ -139,6 +135,14 @@ sealed interface CampaignEvent {
         }
     }
 
+    /** The leadership has lasted long enough to be worth a watch on its znode. */
+    record WatchRequested() implements CampaignEvent {
+        @Override
+        public void dispatchTo(Handler handler) {
+            handler.on(this);
+        }
+    }
+
     /** A request to step down and to rejoin after a pause. */
     record ResignRequested(long restNanos) implements CampaignEvent {
         @Override
@@ -201,6 +205,8 @@ sealed interface CampaignEvent {
         void on(RivalFound event);
 
         void on(TimePassed event);
+
+        void on(WatchRequested event);
 
         void on(ResignRequested event);
 

@@ -46,6 +46,7 @@ public final class Candidate implements AutoCloseable {
     private final CampaignClient client;
     private final Rivals rivals;
     private final boolean isPathPrivate;
+    private final CompletableFuture<Void> inUse;
 
     /** Null if operators cannot move this leadership. */
     private final CandidacyBuilder.@Nullable Task drain;
@@ -86,7 +87,7 @@ public final class Candidate implements AutoCloseable {
     private volatile @Nullable Lease held;
     private @Nullable ScheduledFuture<?> timer;
 
-    /** Null unless the candidate leads, like {@link #handover}. */
+    /** Null unless the candidate leads, like {@link #handover}, and during its first moments. */
     private @Nullable LeaderWatch watch;
 
     private @Nullable Handover handover;
@@ -107,6 +108,7 @@ public final class Candidate implements AutoCloseable {
         problem = session.problems().newSlot();
         rivals = options.rivals(session, settings);
         isPathPrivate = options.isPathPrivate();
+        inUse = options.inUse();
         campaign = new Campaign(settings, UUID::randomUUID, SuspendAwareClock::now);
         client = options.client(session, settings, publisher, this::handle, this::recheck);
     }
@@ -417,7 +419,15 @@ public final class Candidate implements AutoCloseable {
             recorder.start(lease);
             handover = new Handover(session, lease, drain, this::handOver);
         }
-        if (!isPathPrivate || handover != null) {
+        CompletableFuture<Void> _ =
+                inUse.thenRun(() -> session.later(LeaderWatch.PAUSE_NANOS, () -> setWatches(lease)));
+    }
+
+    private void setWatches(Lease lease) {
+        if (lease.equals(held)) {
+            handle(new CampaignEvent.WatchRequested()); // may find that the lease has expired
+        }
+        if (lease.equals(held) && (!isPathPrivate || handover != null)) {
             watch = new LeaderWatch(session, rivals, names -> inspect(lease, names));
         }
     }

@@ -15,6 +15,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -29,6 +30,7 @@ public final class CandidateOptions {
     private boolean isPathPrivate;
     private @Nullable Rivals rivals;
     private @Nullable FollowUp followUp;
+    private CompletableFuture<Void> inUse = CompletableFuture.completedFuture(null);
     private boolean isOperable;
     private CandidacyBuilder.Task drain = leadership -> {};
     private int priority;
@@ -89,6 +91,16 @@ public final class CandidateOptions {
     public CandidateOptions followUp(@Nullable FollowUp value) {
         followUp = value;
         return this;
+    }
+
+    /** Puts off the watches of a leader until {@code value} completes, because nobody relies on the leadership before. */
+    public CandidateOptions inUse(CompletableFuture<Void> value) {
+        inUse = value;
+        return this;
+    }
+
+    CompletableFuture<Void> inUse() {
+        return inUse;
     }
 
     Rivals rivals(Session session, CampaignSettings settings) {

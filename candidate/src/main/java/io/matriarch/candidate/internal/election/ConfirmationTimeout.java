@@ -66,11 +66,10 @@ final class ConfirmationTimeout implements SessionListener {
         return confirmation;
     }
 
-    /** Notifies the client of a committed confirmation, so that it reconnects in time. Any thread may call this. */
-    synchronized void committed(ZooKeeper client, long sentNanos) {
-        long endNanos = Lease.endNanos(sentNanos, client.getSessionTimeout());
+    /** Notifies the client of the end of a lease, so that it reconnects in time. Any thread may call this. */
+    synchronized void leaseEndsAt(ZooKeeper client, long endNanos) {
         if (client instanceof LeaseAwareClient aware) {
-            // A renewal can overtake a confirmation that was sent with a create.
+            // A lease that counts from its create can end before those that were renewed since.
             leasesEndNanos = client.equals(lastConfirmed) && leasesEndNanos - endNanos > 0 ? leasesEndNanos : endNanos;
             lastConfirmed = client;
             aware.leasesEndAt(leasesEndNanos);
@@ -137,7 +136,7 @@ final class ConfirmationTimeout implements SessionListener {
         /** Call on the client's event thread. */
         void answered(Code code) {
             if (code == Code.OK) {
-                committed(client, sentNanos);
+                leaseEndsAt(client, Lease.endNanos(sentNanos, client.getSessionTimeout()));
                 Optional.ofNullable(otherServer).ifPresent(SharedProbe.Subscription::outdateResults);
             }
             session.keeper().urgently(() -> {

@@ -23,17 +23,17 @@ final class LeaderWatch {
     private final Rivals rivals;
     private final Consumer<List<String>> listener;
     private final WatchScope scope;
-    private boolean isPausing = true;
-    private boolean isDue = true;
+    private boolean isPausing;
+    private boolean isDue;
     private boolean isClosed;
 
-    /** Starts with a pause. */
+    /** Sends the first list. */
     LeaderWatch(Session session, Rivals rivals, Consumer<List<String>> listener) {
         this.session = session;
         this.rivals = rivals;
         this.listener = listener;
         this.scope = WatchScope.onSessionThread(session, path -> list(), this::list);
-        pause(PAUSE_NANOS);
+        list();
     }
 
     void close() {

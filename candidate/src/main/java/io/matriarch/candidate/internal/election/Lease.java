@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * the session is at most half a tick older than s. T is at least two ticks, which gives s + T - T/4.
  * </ul>
  *
- * <p>Neither bound depends on the path that is checked. A confirmation that is sent with the create checks the parent ({@link Pipelining}).
+ * <p>Both bounds hold for any committed write of the session. A lock uses the create of its znode as the first one ({@link Pipelining}).
  *
  * <p>The lease therefore ends at s + T/2, which leaves T/4 to stop the work. A {@code minSessionTimeout} below two ticks weakens the second
  * bound. A virtual machine that is paused together with its clocks breaks both. Only the fencing token protects against these cases.

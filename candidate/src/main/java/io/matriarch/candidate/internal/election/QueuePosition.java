@@ -1,7 +1,6 @@
 package io.matriarch.candidate.internal.election;
 
 import io.matriarch.candidate.EndReason;
-import io.matriarch.candidate.internal.concurrent.Deadline;
 import io.matriarch.candidate.internal.znode.Contenders;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -16,8 +15,8 @@ final class QueuePosition {
     private final Tenure tenure;
     private @Nullable String watchedPath;
 
-    /** The time at which the watch on {@link #watchedPath} is set, or NEVER if it has been requested. */
-    private long watchAtNanos = Deadline.NEVER;
+    /** Whether the read that watches {@link #watchedPath} waits for {@link CampaignEvent.WatchRequested}. */
+    private boolean isWatchPutOff;
 
     QueuePosition(CampaignSettings settings, Outbox outbox, Tenure tenure) {
         this.settings = settings;
@@ -44,19 +43,14 @@ final class QueuePosition {
     /** Ignores further changes to the watched znode. */
     void leave() {
         watchedPath = null;
-        watchAtNanos = Deadline.NEVER;
-    }
-
-    /** The time at which {@link #watchIfDue} has work, or {@link Deadline#NEVER}. */
-    long deadlineNanos() {
-        return watchAtNanos;
+        isWatchPutOff = false;
     }
 
     /** Sets the watch that a lock has put off. */
-    void watchIfDue(long now) {
+    void watchIfPutOff() {
         String path = watchedPath;
-        if (path != null && Deadline.isDue(watchAtNanos, now)) {
-            watchAtNanos = Deadline.NEVER;
+        if (path != null && isWatchPutOff) {
+            isWatchPutOff = false;
             outbox.request(generation -> new CampaignEffect.ReadOwnNode(generation, path));
         }
     }
@@ -76,16 +70,20 @@ final class QueuePosition {
         } else {
             String path = pathOf(name);
             watchedPath = path;
-            if (tenure.grantOnCreation(path, now, sessionId, timeoutMillis)) {
-                // The read would only set the watch. Like the one for rivals, it is of no use to a shorter lock.
-                watchAtNanos = now + LeaderWatch.PAUSE_NANOS;
+            boolean isNewLock = settings.goal() == CampaignGoal.LEAD_ONCE && tenure.lease() == null;
+            boolean isGranted = tenure.grantOnCreation(path, now, sessionId, timeoutMillis);
+            // Another read would only set the watch. Like the one for rivals, it is of no use to a short lock.
+            isWatchPutOff = isNewLock && tenure.hasRead(path);
+            if (isGranted) {
                 return;
             }
             if (tenure.hasRead(path)) {
                 // Done first, because this is the critical path of a failover.
                 tenure.becomeEligible(now, sessionId, timeoutMillis);
             }
-            outbox.request(generation -> new CampaignEffect.ReadOwnNode(generation, path));
+            if (!isWatchPutOff) {
+                outbox.request(generation -> new CampaignEffect.ReadOwnNode(generation, path));
+            }
             if (settings.goal() != CampaignGoal.MEMBERSHIP) {
                 tenure.confirm(now, path, timeoutMillis);
             }

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * time at which the confirmation was sent, so a slow reply or a paused process never extends it.
  * </ul>
  *
- * <p>The confirmation may be older than the list, so the next candidate in the queue can have one ready ({@link #prepare}). A lock can send
- * the first one with its create ({@link #grantOnCreation}).
+ * <p>The confirmation may be older than the list, so the next candidate in the queue can have one ready ({@link #prepare}). The create of a
+ * lock's znode is a committed write too, and serves as its first confirmation while it is recent ({@link #grantOnCreation}).
  */
 final class Tenure {
     private final Outbox outbox;
@@ -49,7 +49,7 @@ final class Tenure {
 
     private long confirmedUntilNanos;
 
-    /** The create that directly preceded the list in flight, or null. */
+    /** The create of the znode, or null unless it was committed over the current connection and has granted no lease yet. */
     private @Nullable Creation creation;
 
     private record Creation(String path, long czxid, long sentNanos) {}
@@ -91,31 +91,33 @@ final class Tenure {
         }
     }
 
-    /** Records that this session has created the znode {@code path}. That counts only for the list that was sent with the create. */
+    /** Records that this session has created the znode {@code path}. */
     void created(String path, long czxid, long sentNanos) {
         creation = new Creation(path, czxid, sentNanos);
     }
 
-    /** Discards the create, because no confirmation was committed with it. */
+    /** Discards the create, because another znode has taken its name. */
     void forgetCreation() {
         creation = null;
     }
 
-    /**
-     * Grants a lease on the confirmation that was sent with the create of {@code path}, which is first. Returns false if there is no such
-     * confirmation, or its renewal would be overdue.
-     */
+    /** Whether a lease that counts from the create would not be overdue for its renewal. */
+    boolean isCreationRecent(long now, int timeoutMillis) {
+        Creation known = creation;
+        return known != null && now - known.sentNanos < Lease.renewalNanos(timeoutMillis);
+    }
+
+    /** Grants a lease on the create of {@code path}, which is first. Returns false unless that create is recent. */
     boolean grantOnCreation(String path, long now, long sessionId, int timeoutMillis) {
-        Creation recent = creation;
+        Creation recent = isCreationRecent(now, timeoutMillis) ? creation : null;
         creation = null;
-        long renewalNanos = Lease.renewalNanos(timeoutMillis);
-        if (recent == null || lease != null || !recent.path.equals(path) || now - recent.sentNanos >= renewalNanos) {
+        if (recent == null || lease != null || !recent.path.equals(path)) {
             return false;
         }
         read(path, recent.czxid);
         isEligible = true;
         grant(Lease.endNanos(recent.sentNanos, timeoutMillis), sessionId, timeoutMillis);
-        confirmAtNanos = nextMultiple(recent.sentNanos, renewalNanos);
+        confirmAtNanos = nextMultiple(recent.sentNanos, Lease.renewalNanos(timeoutMillis));
         return true;
     }
 
@@ -130,7 +132,6 @@ final class Tenure {
     }
 
     void becomeIneligible() {
-        creation = null;
         isEligible = false;
         isPreparing = false;
     }
@@ -138,6 +139,7 @@ final class Tenure {
     /** Discards what was read and confirmed, because the znode or its session is gone. */
     void forget() {
         becomeIneligible();
+        creation = null;
         readPath = "";
         confirmedPath = "";
     }

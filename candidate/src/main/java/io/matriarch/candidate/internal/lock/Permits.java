@@ -7,6 +7,7 @@ import io.matriarch.candidate.internal.election.CampaignGoal;
 import io.matriarch.candidate.internal.election.CandidateOptions;
 import io.matriarch.candidate.internal.election.FollowUp;
 import io.matriarch.candidate.internal.session.ChangeSignal;
+import io.matriarch.candidate.internal.session.ChildLists;
 import io.matriarch.candidate.internal.session.Session;
 import io.matriarch.candidate.internal.session.WatchScope;
 import io.matriarch.candidate.internal.znode.Contenders;
@@ -62,6 +63,7 @@ public final class Permits {
             }
             LockGrant turn = first.get();
             EarlyEnd early = new EarlyEnd(turn);
+            CompletableFuture<Void> inUse = new CompletableFuture<>();
             Optional<LockGrant> taken;
             try {
                 boolean isUncontended = look.isBehind(turn.leadership()) && limit.awaitReply(isFree) && isFree.join();
@@ -70,7 +72,7 @@ public final class Permits {
                     turn.close();
                     continue; // outside the queue, this caller would lose every permit to those in it
                 }
-                taken = hasRoom ? take(limit, isUncontended ? early.followUp : null) : Optional.empty();
+                taken = hasRoom ? take(limit, isUncontended ? early.followUp : null, inUse) : Optional.empty();
             } catch (Throwable e) {
                 turn.undo();
                 throw e;
@@ -88,6 +90,7 @@ public final class Permits {
             }
             endTurn(turn, taken.get(), isEndedEarly ? early.isPathOwn : foreign.isPathOwn(), limit);
             if (taken.get().isHeld()) {
+                inUse.complete(null);
                 return taken;
             }
             taken.get().undo();
@@ -99,14 +102,17 @@ public final class Permits {
 
     /** Completes {@code isFree} with true if a permit is free, and the parent of the permits exists. Does not block. */
     private void lookForRoom(ZooKeeper client, CompletableFuture<Boolean> isFree) {
-        session.services()
-                .childLists()
-                .list(
-                        client,
-                        path,
-                        null,
-                        (code, names) -> isFree.complete(code == KeeperException.Code.OK
-                                && Contenders.of(names).names().size() < permits));
+        ChildLists lists = session.services().childLists();
+        if (lists.lastCount(queue.path()) > 1) {
+            isFree.complete(false); // the caller will probably wait for its turn, and then has to look again
+            return;
+        }
+        lists.list(
+                client,
+                path,
+                null,
+                (code, names) -> isFree.complete(code == KeeperException.Code.OK
+                        && Contenders.of(names).names().size() < permits));
     }
 
     /**
@@ -154,12 +160,14 @@ public final class Permits {
     }
 
     /** No other permit blocks this one, because there was room. */
-    private Optional<LockGrant> take(TimeLimit limit, @Nullable FollowUp followUp) throws InterruptedException {
+    private Optional<LockGrant> take(TimeLimit limit, @Nullable FollowUp followUp, CompletableFuture<Void> inUse)
+            throws InterruptedException {
         return QueuedLock.enter(
                 new CandidateOptions(path)
                         .naming(naming)
                         .rivals(foreign)
                         .followUp(followUp)
+                        .inUse(inUse)
                         .goal(CampaignGoal.LEAD_ONCE, name -> false),
                 session,
                 limit,

@@ -9,10 +9,11 @@ import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.KeeperException.Code;
 import org.junit.jupiter.api.Test;
 
-/** A lock that sends its create, its confirmation and its list together, one step at a time. */
+/** A lock that sends its create and its list together, one step at a time. */
 class CampaignPipeliningTest extends CampaignSteps {
     private static final String PREFIX = "_c_00000000-0000-0000-0000-000000000002-write-lock-";
     private static final String NAME = PREFIX + "0000000007";
+    private static final String HOLDER = "_c_x-write-lock-0000000006";
     private static final String PATH = "/race/" + NAME;
 
     private final Campaign lock = campaign(new CampaignSettings(
@@ -27,8 +28,8 @@ class CampaignPipeliningTest extends CampaignSteps {
         return step(lock, new CampaignEvent.NodeCreated(generation, Code.OK, PATH, SESSION, TOKEN));
     }
 
-    private List<CampaignEffect> list(boolean isConfirmed, String... names) {
-        return step(lock, new CampaignEvent.Listed(generation, Code.OK, List.of(names), isConfirmed));
+    private List<CampaignEffect> list(String... names) {
+        return step(lock, new CampaignEvent.Listed(generation, Code.OK, List.of(names)));
     }
 
     @Test
@@ -38,7 +39,7 @@ class CampaignPipeliningTest extends CampaignSteps {
         pass(100);
         assertThat(step(lock, new CampaignEvent.NodeCreated(generation, Code.OK, PATH, SESSION, TOKEN)))
                 .hasOnlyElementsOfType(CampaignEffect.Notify.class);
-        assertThat(list(true, NAME)).hasOnlyElementsOfType(CampaignEffect.Notify.class);
+        assertThat(list(NAME)).hasOnlyElementsOfType(CampaignEffect.Notify.class);
 
         Lease lease = Objects.requireNonNull(lock.lease());
         assertThat(lease.fencingToken()).isEqualTo(TOKEN);
@@ -48,10 +49,8 @@ class CampaignPipeliningTest extends CampaignSteps {
     @Test
     void holder_watchesItsZnodeAfterAPause_andRenewsItsLease() {
         create();
-        list(true, NAME);
-        assertThat(lock.deadlineNanos()).isEqualTo(nowNanos + LeaderWatch.PAUSE_NANOS);
-        nowNanos = lock.deadlineNanos();
-        assertThat(step(lock, new CampaignEvent.TimePassed()))
+        list(NAME);
+        assertThat(step(lock, new CampaignEvent.WatchRequested()))
                 .containsExactly(new CampaignEffect.ReadOwnNode(generation, PATH));
         assertThat(lock.deadlineNanos()).isEqualTo(TimeUnit.MILLISECONDS.toNanos(TIMEOUT / 8));
         nowNanos = lock.deadlineNanos();
@@ -59,29 +58,23 @@ class CampaignPipeliningTest extends CampaignSteps {
                 .containsExactly(new CampaignEffect.Confirm(confirmation, PATH));
 
         step(lock, new CampaignEvent.OwnNodeRead(generation, Code.NONODE, 0, 0));
-        assertThat(reason(list(false))).isEqualTo("its znode was deleted");
-    }
-
-    @Test
-    void withoutACommittedConfirmation_theLockConfirmsItsZnode() {
-        create();
-        assertConfirmsFirst(list(false, NAME));
+        assertThat(reason(list())).isEqualTo("its znode was deleted");
     }
 
     @Test
     void afterASlowReply_theLockConfirmsItsZnode() {
         create();
         pass(TIMEOUT / 8);
-        assertConfirmsFirst(list(true, NAME));
+        assertConfirmsFirst(list(NAME));
     }
 
     @Test
     void afterAReconnect_theLockConfirmsItsZnode() {
         create();
         step(lock, new CampaignEvent.Disconnected());
-        assertThat(list(true, NAME)).isEmpty();
+        assertThat(list(NAME)).isEmpty();
         connect();
-        assertConfirmsFirst(list(false, NAME));
+        assertConfirmsFirst(list(NAME));
     }
 
     private void assertConfirmsFirst(List<CampaignEffect> effects) {
@@ -94,16 +87,61 @@ class CampaignPipeliningTest extends CampaignSteps {
     @Test
     void heldLock_isNotGranted() {
         create();
-        assertThat(list(true, "_c_x-write-lock-0000000006", NAME))
-                .hasOnlyElementsOfType(CampaignEffect.ReadPredecessor.class);
+        assertThat(list(HOLDER, NAME)).hasOnlyElementsOfType(CampaignEffect.ReadPredecessor.class);
         assertThat(lock.lease()).isNull();
+    }
+
+    /** Waits behind another znode, and returns the effects of its deletion after {@code millis}. */
+    private List<CampaignEffect> waitFor(long millis) {
+        create();
+        list(HOLDER, NAME);
+        step(lock, new CampaignEvent.PredecessorRead(generation, Code.OK));
+        step(lock, new CampaignEvent.OwnNodeRead(generation, Code.OK, SESSION, TOKEN));
+        pass(millis);
+        return step(lock, new CampaignEvent.NodeChanged("/race/" + HOLDER));
+    }
+
+    @Test
+    void afterAShortWait_theLockOnlyLists_andItsLeaseCountsFromTheCreate() {
+        long sentNanos = nowNanos;
+        assertThat(waitFor(TIMEOUT / 8 - 1)).containsExactly(new CampaignEffect.ListCandidates(generation, false));
+        assertThat(list(NAME)).hasOnlyElementsOfType(CampaignEffect.Notify.class);
+        assertThat(Objects.requireNonNull(lock.lease()).untilNanos()).isEqualTo(Lease.endNanos(sentNanos, TIMEOUT));
+    }
+
+    @Test
+    void afterALongWait_theLockListsAndConfirms_andPutsOffItsWatch() {
+        assertThat(waitFor(TIMEOUT / 8))
+                .containsExactly(
+                        new CampaignEffect.ListCandidates(generation, false),
+                        new CampaignEffect.Confirm(confirmation, PATH));
+        assertThat(list(NAME)).isEmpty();
+        assertThat(isLeading(step(lock, new CampaignEvent.Confirmed(confirmation, Code.OK))))
+                .isTrue();
+        assertThat(step(lock, new CampaignEvent.WatchRequested()))
+                .containsExactly(new CampaignEffect.ReadOwnNode(generation, PATH));
+    }
+
+    @Test
+    void createThatBecomesTooOldDuringTheList_grantsNothing() {
+        waitFor(TIMEOUT / 8 - 1);
+        pass(1);
+        assertThat(list(NAME)).containsExactly(new CampaignEffect.Confirm(confirmation, PATH));
+    }
+
+    @Test
+    void createBeforeAReconnect_grantsNothingAfterAWait() {
+        waitFor(1);
+        step(lock, new CampaignEvent.Disconnected());
+        connect();
+        assertThat(list(NAME)).containsExactly(new CampaignEffect.Confirm(confirmation, PATH));
     }
 
     @Test
     void listBehindACreateWithoutAReply_isIgnored_andRepeatedAfterASync() {
         connect();
         step(lock, new CampaignEvent.NodeCreated(generation, Code.OPERATIONTIMEOUT, null));
-        assertThat(list(true)).isEmpty();
+        assertThat(list()).isEmpty();
         step(lock, new CampaignEvent.Disconnected());
         assertThat(connect()).last().isEqualTo(new CampaignEffect.ListCandidates(generation, true));
     }
@@ -112,6 +150,6 @@ class CampaignPipeliningTest extends CampaignSteps {
     void serverWithoutCreate2_getsAPlainCreate() {
         connect();
         step(lock, new CampaignEvent.NodeCreated(generation, Code.UNIMPLEMENTED, null));
-        assertThat(list(false)).containsExactly(new CampaignEffect.CreateNode(generation, "/race/" + PREFIX));
+        assertThat(list()).containsExactly(new CampaignEffect.CreateNode(generation, "/race/" + PREFIX));
     }
 }

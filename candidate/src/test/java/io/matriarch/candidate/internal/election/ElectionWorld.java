@@ -45,7 +45,7 @@ final class ElectionWorld {
 
     private record Node(long czxid, long session) {}
 
-    /** @param isJoin whether the request is part of a {@link CampaignEffect.CreateAndList} */
+    /** @param isJoin whether the request is the create of a {@link CampaignEffect.CreateAndList} */
     private record Request(CampaignEffect effect, boolean isJoin) {}
 
     private final List<Candidate> candidates = new ArrayList<>();
@@ -113,7 +113,7 @@ final class ElectionWorld {
         return readyGrants;
     }
 
-    /** Grants in the round trip of the create. */
+    /** Grants whose only confirmation was the create. */
     int pipelinedGrants() {
         return pipelinedGrants;
     }
@@ -187,9 +187,7 @@ final class ElectionWorld {
         private long lastHeartbeatNanos;
         private boolean isConnected;
         private boolean isPaused;
-
-        /** Whether the confirmation of the last {@link CampaignEffect.CreateAndList} was committed. */
-        private boolean isJoinConfirmed;
+        private boolean hasSentConfirmation;
 
         /** The session ended, and the process has not heard of it yet; it opens another once it has. */
         private boolean isExpiryPending;
@@ -358,13 +356,16 @@ final class ElectionWorld {
                     if (tell.event() instanceof CandidacyEvent.Leading leading) {
                         granted(leading.leadership());
                         readyGrants += event instanceof CampaignEvent.Confirmed ? 0 : 1;
-                        pipelinedGrants += event instanceof CampaignEvent.Listed list && list.isConfirmed() ? 1 : 0;
+                        pipelinedGrants += hasSentConfirmation ? 0 : 1;
+                        if (hasLocks) {
+                            arrived.add(new CampaignEvent.WatchRequested());
+                        }
                     }
                 } else if (effect instanceof CampaignEffect.CreateAndList e) {
                     send(new Request(new CampaignEffect.CreateNode(e.generation(), e.pathPrefix()), true));
-                    send(new Request(new CampaignEffect.Confirm(e.generation(), "/race"), true));
-                    send(new Request(new CampaignEffect.ListCandidates(e.generation(), false), true));
+                    send(new Request(new CampaignEffect.ListCandidates(e.generation(), false), false));
                 } else if (!(effect instanceof CampaignEffect.Finish)) {
+                    hasSentConfirmation |= effect instanceof CampaignEffect.Confirm;
                     send(new Request(effect, false));
                 }
             }
@@ -376,6 +377,7 @@ final class ElectionWorld {
         /** The new campaign gets none of the replies to the old one. */
         private void startNextLock() {
             campaign = newCampaign();
+            hasSentConfirmation = false;
             inFlight.clear();
             arrived.clear();
             isExpiryPending = false;
@@ -416,17 +418,11 @@ final class ElectionWorld {
         }
 
         private @Nullable CampaignEvent answer(Request request, Code code) {
-            if (request.isJoin() && request.effect() instanceof CampaignEffect.Confirm) {
-                isJoinConfirmed = code == Code.OK;
-                return null;
-            }
             CampaignEvent event = answer(request.effect(), code);
             if (request.isJoin() && event instanceof CampaignEvent.NodeCreated e && code == Code.OK) {
                 return new CampaignEvent.NodeCreated(e.generation(), code, e.path(), session, zxid);
             }
-            return request.isJoin() && event instanceof CampaignEvent.Listed e
-                    ? new CampaignEvent.Listed(e.generation(), code, e.names(), isJoinConfirmed)
-                    : event;
+            return event;
         }
 
         private @Nullable CampaignEvent answer(CampaignEffect effect, Code code) {

@@ -102,9 +102,9 @@ class LeaseOverlapTest {
 
     @Test
     @VerifyTier
-    void locksNeverOverlap_alsoIfTheyAreGrantedInTheRoundTripOfTheirCreate() {
+    void locksNeverOverlap_alsoIfTheirCreateIsTheirOnlyConfirmation() {
         assertThat(locksAtRandom(4_000, GUARANTEED_MILLIS))
-                .as("locks granted in one round trip")
+                .as("locks granted on their create")
                 .isGreaterThan(1_000);
         assertThatThrownBy(() -> locksAtRandom(2_000, ElectionWorld.TIMEOUT_MILLIS / 4))
                 .isInstanceOf(AssertionError.class)
