@@ -150,6 +150,11 @@ final class Campaign {
         return tenure.lease() == null ? position.watchedPath() : null;
     }
 
+    /** Whether the candidate's znode exists, or a create may be in flight. */
+    boolean mayHaveZnode() {
+        return own.isPossible();
+    }
+
     /** Why this candidate cannot take part, or null. */
     @Nullable
     Problem problem() {

@@ -40,6 +40,9 @@ final class CampaignClient {
     /** Whether the last list led to a predecessor. */
     private boolean isWaiting;
 
+    /** Whether the candidate has deleted its znode since its last list. */
+    private boolean hasWithdrawn;
+
     CampaignClient(
             Session session,
             CampaignSettings settings,
@@ -174,10 +177,37 @@ final class CampaignClient {
                                         paths == null || paths.isEmpty() ? null : paths.get(0))));
     }
 
-    void list(CampaignEffect.ListCandidates effect) {
+    void list(CampaignEffect.ListCandidates effect, boolean mayHaveZnode) {
         followUp.supersede(this);
         isWaiting = false;
         ZooKeeper client = keeper.client();
+        boolean isRejoining = hasWithdrawn && !mayHaveZnode;
+        hasWithdrawn = false;
+        // Other parents may have a large content. That of an operable election holds the LeaderRecord.
+        if (isRejoining && queue.settings().process() != null && queue.lists().isKnownToFit(client, parent)) {
+            checkListable(effect, client);
+        } else {
+            sendList(effect, client);
+        }
+    }
+
+    /**
+     * Reports an empty list if a real one would succeed. A candidate without a znode needs no names. It lists only to stay out of a queue
+     * that it cannot read, and reading the parent takes the same permission.
+     */
+    private void checkListable(CampaignEffect.ListCandidates effect, ZooKeeper client) {
+        int maxCount = 2 * queue.lists().lastCount(parent);
+        Requests.on(client).getData(parent, (number, _, _, _, stat) -> {
+            Code code = ResultCodes.codeOf(number);
+            if (ResultCodes.isLoss(code) || (code == Code.OK && stat.getNumChildren() <= maxCount)) {
+                deliver(client, new CampaignEvent.Listed(effect.generation(), code, List.of()));
+            } else {
+                sendList(effect, client);
+            }
+        });
+    }
+
+    private void sendList(CampaignEffect.ListCandidates effect, ZooKeeper client) {
         AtomicInteger synced = effect.isAfterSync() ? sync(client) : new AtomicInteger(OK);
         queue.list(
                 client,
@@ -254,6 +284,7 @@ final class CampaignClient {
                         -1,
                         (code, path, context) -> keeper.runFor(client, () -> {
                             if (code == OK) {
+                                hasWithdrawn = true;
                                 followUp.deleted(effect.path());
                             }
                             events.accept(new CampaignEvent.Withdrawn(effect.generation(), ResultCodes.codeOf(code)));

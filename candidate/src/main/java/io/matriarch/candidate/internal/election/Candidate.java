@@ -479,7 +479,7 @@ public final class Candidate implements AutoCloseable {
 
         @Override
         public void on(CampaignEffect.ListCandidates effect) {
-            client.list(effect);
+            client.list(effect, campaign.mayHaveZnode());
         }
 
         @Override
