@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
@@ -30,6 +31,7 @@ final class HeadClaim implements QueueClaim {
 
     private final Session session;
     private final ZooKeeper client;
+    private final QueueLayout layout;
     private final String name;
     private final String item;
     private final String mark;
@@ -46,18 +48,24 @@ final class HeadClaim implements QueueClaim {
     private HeadClaim(Session session, ZooKeeper client, QueueLayout layout, String name) {
         this.session = session;
         this.client = client;
+        this.layout = layout;
         this.name = name;
         this.item = layout.items() + "/" + name;
         this.mark = layout.taken() + "/" + name;
     }
 
-    /** Empty if another consumer has the item, it is gone, or the session has expired. Leaves nothing behind unless it succeeds. */
-    static Optional<QueueClaim> tryClaim(Session session, BlockingRequests calls, QueueLayout layout, String name)
+    /**
+     * Empty if another consumer has the item, it is gone, or the session has expired. Leaves nothing behind unless it succeeds.
+     *
+     * @param progressOps update the {@link ClaimProgress} together with the claim
+     */
+    static Optional<QueueClaim> tryClaim(
+            Session session, BlockingRequests calls, QueueLayout layout, String name, List<Op> progressOps)
             throws KeeperException, InterruptedException {
         HeadClaim claim = new HeadClaim(session, calls.client(), layout, name);
         boolean isSettled = false;
         try {
-            Attempt attempt = claim.acquire(calls.on(claim.client), layout);
+            Attempt attempt = claim.acquire(calls.on(claim.client), progressOps);
             isSettled = attempt != Attempt.ORPHANED;
             return attempt == Attempt.CLAIMED ? Optional.of(claim) : Optional.empty();
         } catch (KeeperException.SessionExpiredException e) {
@@ -76,9 +84,9 @@ final class HeadClaim implements QueueClaim {
         ORPHANED
     }
 
-    private Attempt acquire(BlockingRequests calls, QueueLayout layout) throws KeeperException, InterruptedException {
+    private Attempt acquire(BlockingRequests calls, List<Op> progressOps) throws KeeperException, InterruptedException {
         boolean isCounted = true;
-        BlockingRequests.Outcome outcome = calls.multi(claimOps(true));
+        BlockingRequests.Outcome outcome = multi(calls, claimOps(true), progressOps);
         if (outcome.failedAt(0, Code.NONODE)) {
             calls.make(layout.taken(), new byte[0]);
             outcome = calls.multi(claimOps(true));
@@ -106,6 +114,15 @@ final class HeadClaim implements QueueClaim {
         }
         int claims = Math.max(1, QueueLayout.claimsOf(name, read.stat()));
         return raiseMarkVersion(calls, claims) || readMark(calls) ? Attempt.CLAIMED : Attempt.LOST;
+    }
+
+    /** Repeats the transaction without {@code progressOps} if an ACL or a quota rejects them. Consumers then list the head more often. */
+    private static BlockingRequests.Outcome multi(BlockingRequests calls, List<Op> ops, List<Op> progressOps)
+            throws KeeperException, InterruptedException {
+        BlockingRequests.Outcome outcome =
+                calls.multi(Stream.concat(ops.stream(), progressOps.stream()).toList());
+        // All of ops have passed in that case, so no earlier attempt was applied.
+        return outcome.failedOp() >= ops.size() ? calls.multi(ops) : outcome;
     }
 
     /** Returns whether the mark is this claim's. */
@@ -180,8 +197,10 @@ final class HeadClaim implements QueueClaim {
         BlockingRequests calls = new BlockingRequests(session);
         boolean isDone = false;
         try {
-            BlockingRequests.Outcome outcome =
-                    calls.on(client).multi(List.of(Op.delete(mark, markVersion), Op.delete(item, -1)));
+            BlockingRequests.Outcome outcome = multi(
+                    calls.on(client),
+                    List.of(Op.delete(mark, markVersion), Op.delete(item, -1)),
+                    List.of(ClaimProgress.countCompletion(layout)));
             isDone = outcome.isOk(Code.NONODE, Code.BADVERSION)
                     || (outcome.failedAt(0, Code.NONODE)
                             && (outcome.wasRetried() || wasAttempted)

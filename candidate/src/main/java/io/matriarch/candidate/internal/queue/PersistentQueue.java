@@ -11,15 +11,15 @@ import io.matriarch.candidate.internal.znode.Limits;
 import io.matriarch.candidate.internal.znode.ResultCodes;
 import io.matriarch.candidate.internal.znode.SequenceNumber;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
@@ -34,34 +34,36 @@ public final class PersistentQueue {
     private static final long MAX_BACKOFF_NANOS = TimeUnit.MINUTES.toNanos(1);
     /** Limits the delay when the first idle consumer is paused or cut off, or a watch is lost. */
     private static final long MAX_POLL_NANOS = TimeUnit.SECONDS.toNanos(5);
-    /** The time for which a list of available items serves further takes. */
-    private static final long LIST_REUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
     /** Paths up to this size fit into the room that {@link Limits#content} reserves in a request. */
     private static final int SHORT_PATH_BYTES = 200;
     /** Further idle threads of a session wait in the process, because each handover lists all idle consumers. */
     private static final int MAX_IDLE_THREADS = 32;
     /** Further threads of a session wait for their turn to claim, so that their lists do not delay a lease renewal. */
     private static final int MAX_CLAIMING_THREADS = 8;
-    /** Beyond this many times the capacity of the head, claimed items go to the overflow. */
-    private static final int CLAIMED_HEADS = 2;
 
     private final Session session;
     private final QueueLayout layout;
     private final BlockingRequests calls;
     private final Receipts receipts;
     private final QueueBacklog backlog;
+    private final LongSupplier clock;
+    private final ClaimBackoff backoff = new ClaimBackoff();
+    private final AtomicBoolean isRefillScheduled = new AtomicBoolean();
 
-    /** Items that were available at {@link #listedNanos}, oldest first. Guards both. */
-    private final Deque<Available> available = new ArrayDeque<>();
+    private volatile AvailableItems available = AvailableItems.none();
+    /** The last list had at most one item. The next is probably as short, and not worth reading the progress for. */
+    private volatile boolean isDrained;
 
-    private long listedNanos;
     private volatile boolean hasSeenHead;
 
-    /** @param isOverflow the head has no room for another claimed item */
-    private record Available(String name, boolean isOverflow) {}
-
     public PersistentQueue(Session session, String path) {
+        this(session, path, System::nanoTime);
+    }
+
+    /** @param clock measures the age of a list of items, in nanoseconds */
+    PersistentQueue(Session session, String path, LongSupplier clock) {
         this.session = session;
+        this.clock = clock;
         this.layout = new QueueLayout(path);
         this.calls = new BlockingRequests(session);
         this.receipts = new Receipts(session, layout.receipts());
@@ -84,7 +86,7 @@ public final class PersistentQueue {
 
     public void release(QueueClaim claim, long delayNanos) {
         if (claim.release(delayNanos) && delayNanos == 0) {
-            setAvailable(List.of());
+            available.discard();
         }
     }
 
@@ -220,7 +222,7 @@ public final class PersistentQueue {
     private Optional<QueueClaim> claimInTurn(TimeLimit limit, @Nullable WatchScope scope)
             throws KeeperException, InterruptedException {
         try (LockWaiters.Ticket ticket = LockWaiters.of(session).join("claim " + layout.path(), MAX_CLAIMING_THREADS)) {
-            return ticket.awaitTurn(limit) ? claimNext(calls.within(limit), scope) : Optional.empty();
+            return ticket.awaitTurn(limit) ? claimNext(limit, scope) : Optional.empty();
         }
     }
 
@@ -256,31 +258,71 @@ public final class PersistentQueue {
     }
 
     /** Claims the oldest available item. If there is none, {@code scope} watches for one. */
-    private Optional<QueueClaim> claimNext(BlockingRequests limited, @Nullable WatchScope scope)
+    private Optional<QueueClaim> claimNext(TimeLimit limit, @Nullable WatchScope scope)
             throws KeeperException, InterruptedException {
         String refusal = session.services().dataLoss().refusal();
         if (refusal != null) {
             throw new IllegalStateException(refusal);
         }
-        Available next = nextAvailable();
+        try {
+            return claimOldest(limit, scope);
+        } catch (KeeperException | InterruptedException | RuntimeException e) {
+            available.discard(); // the item that this thread has tried may still be available
+            throw e;
+        }
+    }
+
+    private Optional<QueueClaim> claimOldest(TimeLimit limit, @Nullable WatchScope scope)
+            throws KeeperException, InterruptedException {
+        BlockingRequests limited = calls.within(limit);
+        AvailableItems items = available;
+        AvailableItems.Item next = items.nextIfTrusted();
+        AvailableItems.Item lost = null;
         while (true) {
             if (next == null) {
-                List<Available> listed = list(limited, scope);
-                if (listed.isEmpty()) {
-                    return Optional.empty();
+                ClaimProgress progress =
+                        isDrained ? ClaimProgress.UNKNOWN : ClaimProgress.read(limited, layout, items.epoch());
+                next = items.nextAfter(progress, lost);
+                if (next == null) {
+                    items = list(limited, progress, scope);
+                    next = items.next();
+                    available = items;
+                    isDrained = items.listedCount() <= 1;
+                    if (next == null) {
+                        backoff.reset();
+                        return Optional.empty();
+                    }
+                    backlog.itemAvailable();
                 }
-                backlog.itemAvailable();
-                next = listed.get(0);
-                setAvailable(listed.subList(1, listed.size()));
             }
-            Optional<QueueClaim> claim = next.isOverflow
-                    ? OverflowClaim.tryClaim(session, limited, layout, next.name)
-                    : HeadClaim.tryClaim(session, limited, layout, next.name);
+            long startNanos = System.nanoTime();
+            Optional<QueueClaim> claim = tryClaim(limited, items, next);
             if (claim.isPresent()) {
+                backoff.won();
                 return Optional.of(deliver(claim.get()));
             }
-            next = null; // another consumer is ahead, probably by more than one item
+            lost = next;
+            next = null;
+            // Leaves most of the caller's time for further attempts.
+            TimeUnit.NANOSECONDS.sleep(
+                    Math.min(backoff.lost(System.nanoTime() - startNanos), limit.remainingNanos() / 4));
         }
+    }
+
+    private Optional<QueueClaim> tryClaim(BlockingRequests limited, AvailableItems items, AvailableItems.Item item)
+            throws KeeperException, InterruptedException {
+        Optional<QueueClaim> claim = item.isOverflow()
+                ? OverflowClaim.tryClaim(session, limited, layout, item.name())
+                : HeadClaim.tryClaim(
+                        session, limited, layout, item.name(), items.progressOps(item, layout, session.acl()));
+        if (claim.isPresent()) {
+            items.claimed(item);
+            if (items.hasBacklog() && QueueBacklog.schedulesRefill(item.name())) {
+                isRefillScheduled.set(true);
+                items.discard();
+            }
+        }
+        return claim;
     }
 
     private QueueClaim deliver(QueueClaim claim) {
@@ -293,8 +335,9 @@ public final class PersistentQueue {
         return claim;
     }
 
-    private List<Available> list(BlockingRequests limited, @Nullable WatchScope scope)
+    private AvailableItems list(BlockingRequests limited, ClaimProgress before, @Nullable WatchScope scope)
             throws KeeperException, InterruptedException {
+        boolean isScheduled = isRefillScheduled.getAndSet(false);
         while (true) {
             boolean isExpected = hasSeenHead; // before the request, which another thread's creation could overtake
             List<String> head = limited.children(layout.items(), scope).orElse(null);
@@ -305,7 +348,7 @@ public final class PersistentQueue {
                             + " was deleted, and any items in it are lost. The queue continues with new items.");
                 }
                 if (!reviveHead(limited, scope)) {
-                    return List.of();
+                    return AvailableItems.none();
                 }
                 continue;
             }
@@ -319,10 +362,10 @@ public final class PersistentQueue {
                     items.isEmpty()
                             ? List.of()
                             : limited.children(layout.taken(), scope).orElse(List.of()));
-            List<Available> found = unclaimed(items, taken);
-            boolean hasMoved = backlog.recoverOverflow(limited, head, found.size(), scope)
-                    || backlog.refillIfLow(limited, head, found.size(), scope);
-            if (!hasMoved || !found.isEmpty()) {
+            AvailableItems found = new AvailableItems(clock, before, items, taken, head.contains(QueueLayout.BACKLOG));
+            boolean hasMoved = backlog.recoverOverflow(limited, head, found.listedCount(), scope)
+                    || backlog.refillIfLow(limited, head, found.listedCount(), isScheduled, scope);
+            if (!hasMoved || found.listedCount() > 0) {
                 return found;
             }
         }
@@ -340,39 +383,6 @@ public final class PersistentQueue {
         }
         limited.requireRoot();
         return scope != null && limited.watch(layout.items(), scope);
-    }
-
-    private static List<Available> unclaimed(List<String> items, Set<String> taken) {
-        List<String> claimed = items.stream().filter(taken::contains).toList();
-        int count = claimed.size();
-        int bytes = Limits.listBytes(claimed);
-        List<Available> found = new ArrayList<>();
-        for (String name : items) {
-            if (!taken.contains(name)) {
-                // Assumes that each item is still claimed when the next one is taken.
-                count++;
-                bytes += Limits.bytes(name);
-                found.add(new Available(
-                        name,
-                        count > CLAIMED_HEADS * QueueBacklog.CAPACITY
-                                || bytes > CLAIMED_HEADS * QueueBacklog.LIST_BYTES));
-            }
-        }
-        return found;
-    }
-
-    private @Nullable Available nextAvailable() {
-        synchronized (available) {
-            return System.nanoTime() - listedNanos < LIST_REUSE_NANOS ? available.poll() : null;
-        }
-    }
-
-    private void setAvailable(List<Available> items) {
-        synchronized (available) {
-            available.clear();
-            available.addAll(items);
-            listedNanos = System.nanoTime();
-        }
     }
 
     private IllegalStateException refused(KeeperException e) {

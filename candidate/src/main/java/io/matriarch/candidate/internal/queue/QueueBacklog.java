@@ -36,6 +36,9 @@ final class QueueBacklog {
     private static final int MAX_HEAD_BYTES = 6 * LIST_BYTES;
 
     private static final int MOVE_ITEMS = 200;
+    /** Below this many available items, every consumer refills the head. */
+    private static final int ALMOST_EMPTY = 50;
+
     private static final int MOVE_BYTES = 256 * 1024;
     /** Few reads in flight, because each may return a megabyte ahead of a lease renewal. */
     private static final int READ_ITEMS = 16;
@@ -190,15 +193,26 @@ final class QueueBacklog {
     }
 
     /**
+     * Returns whether the consumer that has claimed this item should refill the head. Consumers that refill at the same time all read the
+     * same items, and only one moves them, so the others wait until the head is almost empty. Every hundredth item is often
+     * enough for the head to recover, because a move is twice as large.
+     */
+    static boolean schedulesRefill(String name) {
+        return QueueLayout.numberOf(name).endsWith("00");
+    }
+
+    /**
      * Moves items to the head if it runs low. Returns true if the caller should list the head again.
      *
      * @param head all children of the head
      * @param unclaimed how many of its items are available
+     * @param isScheduled see {@link #schedulesRefill}
      * @param scope watches the backlog for new items unless it is null
      */
-    boolean refillIfLow(BlockingRequests calls, List<String> head, int unclaimed, @Nullable WatchScope scope)
+    boolean refillIfLow(
+            BlockingRequests calls, List<String> head, int unclaimed, boolean isScheduled, @Nullable WatchScope scope)
             throws KeeperException, InterruptedException {
-        if (!head.contains(QueueLayout.BACKLOG) || unclaimed >= CAPACITY / 2) {
+        if (!head.contains(QueueLayout.BACKLOG) || unclaimed >= (isScheduled ? CAPACITY / 2 : ALMOST_EMPTY)) {
             return false;
         }
         int headBytes = Limits.listBytes(head);

@@ -9,8 +9,10 @@ import org.apache.zookeeper.data.Stat;
  * The znodes of a {@link PersistentQueue}.
  *
  * <pre>
+ * items                                        its content is the last claim; see {@link ClaimProgress}
  * items/item-UUID-ID-NUMBER                    the head of the queue, ordered by the sequence number
  * items/backlog/BUCKET/item-UUID-ID-NUMBER     the rest; see {@link QueueBacklog}
+ * taken                                        its version counts completions; see {@link ClaimProgress}
  * taken/item-UUID-ID-NUMBER                    ephemeral: a consumer's claim
  * waiting/MILLIS-UUID                          ephemeral: an idle consumer; see {@link IdleConsumer}
  * receipts/receipt-UUID                        see {@code Receipts}
@@ -66,6 +68,11 @@ record QueueLayout(String path) {
         return name.substring(0, name.length() - NUMBER_DIGITS);
     }
 
+    /** The sequence number, which has a fixed length and therefore sorts as text. */
+    static String numberOf(String name) {
+        return name.substring(name.length() - NUMBER_DIGITS);
+    }
+
     /** The claims that reached a consumer. Each of the others has rewritten the item's content, which raises its version. */
     static int deliveriesOf(String name, Stat stat) {
         return Math.max(0, claimsOf(name, stat) - stat.getVersion());
@@ -103,7 +110,7 @@ record QueueLayout(String path) {
 
     /** Returns whether the item's number comes from an exhausted counter. */
     static boolean isUnordered(String name) {
-        return name.substring(name.length() - NUMBER_DIGITS).compareTo(LAST_NUMBER) >= 0;
+        return numberOf(name).compareTo(LAST_NUMBER) >= 0;
     }
 
     private static int compareNumbers(String a, String b) {
