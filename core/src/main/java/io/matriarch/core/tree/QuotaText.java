@@ -30,7 +30,9 @@ final class QuotaText {
     static QuotaText parse(@Nullable Bytes text) {
         QuotaText parsed = new QuotaText();
         if (text != null) {
-            for (String pair : text.asUtf8().split("[,;]+")) {
+            // Every write under a quota parses, and split compiles a regular expression unless it gets a single
+            // character.
+            for (String pair : text.asUtf8().replace(';', ',').split(",", -1)) {
                 parsed.take(pair.split("="));
             }
         }
