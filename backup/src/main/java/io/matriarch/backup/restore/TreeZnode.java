@@ -26,10 +26,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * A znode of a tree that was loaded from the source.
  *
+ * @param name decoded once, because sorting, planning and writing each need it several times
  * @param below the znodes on the way from this one to the restored subtree; empty within that subtree
  * @param laterSequences the counters that znodes reached after the restore point
  */
-record TreeZnode(Znode znode, List<Znode> below, Map<Znode, Long> laterSequences) implements SourceZnode {
+record TreeZnode(Znode znode, String name, List<Znode> below, Map<Znode, Long> laterSequences) implements SourceZnode {
+    private TreeZnode(Znode znode, List<Znode> below, Map<Znode, Long> laterSequences) {
+        this(znode, znode.name(), below, laterSequences);
+    }
+
     /** Returns the root of {@code tree}, from which only the ancestors of {@code path} lead to its subtree. */
     static TreeZnode leadingTo(DataTree tree, String path, Map<Znode, Long> laterSequences) {
         Deque<Znode> way = new ArrayDeque<>();
@@ -46,11 +51,6 @@ record TreeZnode(Znode znode, List<Znode> below, Map<Znode, Long> laterSequences
     /** Returns the present content, which outlives later changes to the tree. */
     PastContent content() {
         return new PastContent(znode.data(), acl(), mode(), ttlMillis(), czxid());
-    }
-
-    @Override
-    public String name() {
-        return znode.name();
     }
 
     @Override
@@ -113,7 +113,7 @@ record TreeZnode(Znode znode, List<Znode> below, Map<Znode, Long> laterSequences
         if (!below.isEmpty()) {
             return List.of(new TreeZnode(below.get(0), below.subList(1, below.size()), laterSequences));
         }
-        boolean isRoot = znode.childCount() > 0 && znode.name().isEmpty();
+        boolean isRoot = znode.childCount() > 0 && name.isEmpty();
         List<TreeZnode> children = new ArrayList<>(znode.childCount());
         znode.forEachChild(child -> {
             if (!isRoot || !ZnodePaths.isReserved(child.path())) {
