@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
@@ -31,6 +32,7 @@ public final class MemberCache implements AutoCloseable, SessionListener {
     private final String path;
     private final View listener;
     private final boolean watchesContent;
+    private final Function<String, @Nullable Member> byPath;
 
     /** The members that have been read, by name. An entry stays valid until the member's data watch, if any, fires. */
     private final Map<String, Member> known = new HashMap<>();
@@ -64,21 +66,29 @@ public final class MemberCache implements AutoCloseable, SessionListener {
     }
 
     public MemberCache(Session session, String path, View listener) {
-        this(session, path, listener, true);
+        this(session, path, listener, true, _ -> null);
     }
 
     /**
      * Tracks members whose content never changes and whose names are never reused. Each is read once, without a watch.
      *
      * @param seen members from an earlier report, which are not read again
+     * @param byPath describes a member from the path of its znode, or returns null if the member must be read
      */
-    public static MemberCache ofImmutable(Session session, String path, View listener, List<Member> seen) {
-        MemberCache cache = new MemberCache(session, path, listener, false);
+    public static MemberCache ofImmutable(
+            Session session, String path, View listener, List<Member> seen, Function<String, @Nullable Member> byPath) {
+        MemberCache cache = new MemberCache(session, path, listener, false, byPath);
         seen.forEach(member -> cache.known.put(ZnodePaths.nameOf(member.path()), member));
         return cache;
     }
 
-    private MemberCache(Session session, String path, View listener, boolean watchesContent) {
+    private MemberCache(
+            Session session,
+            String path,
+            View listener,
+            boolean watchesContent,
+            Function<String, @Nullable Member> byPath) {
+        this.byPath = byPath;
         this.watchesContent = watchesContent;
         this.session = session;
         this.path = path;
@@ -264,7 +274,7 @@ public final class MemberCache implements AutoCloseable, SessionListener {
                 .toList();
         known.keySet().retainAll(names);
         for (String name : names) {
-            if (!known.containsKey(name) && reading.add(name)) {
+            if (known.computeIfAbsent(name, _ -> byPath.apply(path + "/" + name)) == null && reading.add(name)) {
                 reads.add(name);
             }
         }

@@ -183,10 +183,12 @@ final class Campaign {
             outbox.notifyListener(new CandidacyEvent.Connected(sessionId));
             if (own.canSkipList() && restUntilNanos == Deadline.NEVER) {
                 own.create();
-            } else {
+            } else if (own.isUncertain()) {
                 // A create whose reply was lost may still be in flight at the ensemble's leader, so the list needs a
                 // sync.
-                list(own.isUncertain());
+                list(true);
+            } else {
+                findPosition();
             }
         }
 
@@ -250,7 +252,7 @@ final class Campaign {
                 }
             }
             switch (event.code()) {
-                case OK -> list(false);
+                case OK -> findPosition();
                 // The server may have deleted the empty container in the meantime.
                 case NONODE -> own.createWithParents();
                 case NODEEXISTS -> refused(exhausted(), false);
@@ -376,7 +378,7 @@ final class Campaign {
         @Override
         public void on(CampaignEvent.NodeChanged event) {
             if (position.isWatched(event.path())) {
-                list(false);
+                findPosition();
                 if (isConnected
                         && intent == Intent.PARTICIPATE
                         && !event.path().equals(own.path())
@@ -453,6 +455,16 @@ final class Campaign {
     }
 
     // --- From the list to leading or waiting ---
+
+    /** A member waits for no other znode, so it only reads its own. If that read finds no znode, a list follows. */
+    private void findPosition() {
+        String name = own.name();
+        if (settings.goal() == CampaignGoal.MEMBERSHIP && name != null && isConnected && intent == Intent.PARTICIPATE) {
+            found(List.of(name));
+        } else {
+            list(false);
+        }
+    }
 
     private void list(boolean isAfterSync) {
         position.leave();

@@ -2,6 +2,7 @@ package io.matriarch.candidate.internal.election;
 
 import io.matriarch.candidate.Leadership;
 import io.matriarch.candidate.internal.client.ClientFeature;
+import io.matriarch.candidate.internal.session.ChildLists;
 import io.matriarch.candidate.internal.session.Requests;
 import io.matriarch.candidate.internal.session.Session;
 import io.matriarch.candidate.internal.session.SessionKeeper;
@@ -185,7 +186,9 @@ final class CampaignClient {
         hasWithdrawn = false;
         // Other parents may have a large content. That of an operable election holds the LeaderRecord.
         if (isRejoining && queue.settings().process() != null && queue.lists().isKnownToFit(client, parent)) {
-            checkListable(effect, client);
+            checkListable(effect, client, 2 * queue.lists().lastCount(parent));
+        } else if (!mayHaveZnode && queue.settings().goal() == CampaignGoal.MEMBERSHIP) {
+            checkListable(effect, client, ChildLists.assumedCapacity(client));
         } else {
             sendList(effect, client);
         }
@@ -195,11 +198,12 @@ final class CampaignClient {
      * Reports an empty list if a real one would succeed. A candidate without a znode needs no names. It lists only to stay out of a queue
      * that it cannot read, and reading the parent takes the same permission.
      */
-    private void checkListable(CampaignEffect.ListCandidates effect, ZooKeeper client) {
-        int maxCount = 2 * queue.lists().lastCount(parent);
+    private void checkListable(CampaignEffect.ListCandidates effect, ZooKeeper client, int maxCount) {
         Requests.on(client).getData(parent, (number, _, _, _, stat) -> {
             Code code = ResultCodes.codeOf(number);
-            if (ResultCodes.isLoss(code) || (code == Code.OK && stat.getNumChildren() <= maxCount)) {
+            if (ResultCodes.isLoss(code)
+                    || code == Code.NONODE
+                    || (code == Code.OK && stat.getNumChildren() <= maxCount)) {
                 deliver(client, new CampaignEvent.Listed(effect.generation(), code, List.of()));
             } else {
                 sendList(effect, client);

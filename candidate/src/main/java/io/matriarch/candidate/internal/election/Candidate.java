@@ -18,7 +18,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ScheduledFuture;
@@ -109,7 +108,7 @@ public final class Candidate implements AutoCloseable {
         rivals = options.rivals(session, settings);
         isPathPrivate = options.isPathPrivate();
         inUse = options.inUse();
-        campaign = new Campaign(settings, UUID::randomUUID, SuspendAwareClock::now);
+        campaign = new Campaign(settings, options.ids(), SuspendAwareClock::now);
         client = options.client(session, settings, publisher, this::handle, this::recheck);
     }
 

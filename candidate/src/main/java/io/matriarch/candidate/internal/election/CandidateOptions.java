@@ -15,11 +15,14 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.apache.zookeeper.data.ACL;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +36,7 @@ public final class CandidateOptions {
     private CompletableFuture<Void> inUse = CompletableFuture.completedFuture(null);
     private boolean isOperable;
     private CandidacyBuilder.Task drain = leadership -> {};
+    private @Nullable UUID firstId;
     private int priority;
     private boolean isPreemptible;
     private CampaignGoal goal = CampaignGoal.LEAD;
@@ -73,6 +77,18 @@ public final class CandidateOptions {
     public CandidateOptions naming(ZnodeNaming value) {
         naming = value;
         return this;
+    }
+
+    /** Sets the id in the name of the znode, until the session expires. The id must be unique, so only one candidate may start with it. */
+    public CandidateOptions firstId(UUID value) {
+        firstId = value;
+        return this;
+    }
+
+    /** The ids for the names of one candidate's znodes. */
+    Supplier<UUID> ids() {
+        AtomicReference<@Nullable UUID> first = new AtomicReference<>(firstId);
+        return () -> Objects.requireNonNullElseGet(first.getAndSet(null), UUID::randomUUID);
     }
 
     /** Turns off the watch for {@link Rivals}, because the path belongs to a recipe that no other library has. */

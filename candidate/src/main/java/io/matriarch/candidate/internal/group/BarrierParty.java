@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -66,8 +65,7 @@ public final class BarrierParty implements AutoCloseable {
         if (!limit.awaitReply(undone)) {
             return false; // a former znode of this party could open the barrier
         }
-        Candidate joined = new GroupMembership(session, path)
-                .join(UUID.randomUUID().toString().getBytes(StandardCharsets.US_ASCII));
+        Candidate joined = new GroupMembership(session, path).joinAs(PartyIds.next());
         membership = joined;
         boolean isComplete = false;
         try {
@@ -113,7 +111,7 @@ public final class BarrierParty implements AutoCloseable {
             }
         };
         undone = joined.closeAsync().thenCompose(closed -> {
-            MemberCache watch = MemberCache.ofImmutable(session, path, erasing, seen);
+            MemberCache watch = MemberCache.ofImmutable(session, path, erasing, seen, PartyIds::memberAt);
             watch.start();
             return erasing.reached.whenComplete((erased, failure) -> watch.close());
         });
@@ -158,7 +156,7 @@ public final class BarrierParty implements AutoCloseable {
     }
 
     private boolean await(Waiting condition, Duration timeout) throws InterruptedException {
-        try (MemberCache watch = MemberCache.ofImmutable(session, path, condition, seen)) {
+        try (MemberCache watch = MemberCache.ofImmutable(session, path, condition, seen, PartyIds::memberAt)) {
             watch.start();
             condition.reached.get(Deadline.nanos(timeout), TimeUnit.NANOSECONDS);
             return true;

@@ -9,8 +9,10 @@ import io.matriarch.candidate.internal.election.CandidateOptions;
 import io.matriarch.candidate.internal.session.Session;
 import io.matriarch.candidate.internal.znode.Limits;
 import io.matriarch.candidate.internal.znode.ZnodeNaming;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -27,12 +29,22 @@ public final class GroupMembership {
 
     /** Joins the group until the returned candidacy is closed. */
     public Candidate join(byte[] content) {
+        return options(content).start(session);
+    }
+
+    /** Joins with {@code id} as the content, and in the name of the first znode. */
+    Candidate joinAs(UUID id) {
+        return options(id.toString().getBytes(StandardCharsets.US_ASCII))
+                .firstId(id)
+                .start(session);
+    }
+
+    private CandidateOptions options(byte[] content) {
         return new CandidateOptions(path)
                 .naming(ZnodeNaming.MEMBER)
                 .privatePath()
                 .goal(CampaignGoal.MEMBERSHIP, name -> false)
-                .content(content)
-                .start(session);
+                .content(content);
     }
 
     /** Reports the members in the order in which they joined, initially and after each change. */

@@ -112,6 +112,11 @@ public final class ChildLists {
         return known == null ? 0 : known.count;
     }
 
+    /** The number of children that are assumed to fit into a reply before their names are known. */
+    public static int assumedCapacity(ZooKeeper client) {
+        return limitOf(client) / ASSUMED_NAME_BYTES;
+    }
+
     private static int limitOf(ZooKeeper client) {
         return client.getClientConfig()
                 .getInt(ZKClientConfig.JUTE_MAXBUFFER, ZKClientConfig.CLIENT_MAX_PACKET_LENGTH_DEFAULT);
