@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
@@ -31,8 +32,15 @@ public final class Receipts {
     private final Session session;
     private final BlockingRequests calls;
     private final String parent;
+    private final Supplier<byte[]> parentContent;
 
     public Receipts(Session session, String parent) {
+        this(session, parent, () -> new byte[0]);
+    }
+
+    /** @param parentContent the content with which a missing parent is created */
+    public Receipts(Session session, String parent, Supplier<byte[]> parentContent) {
+        this.parentContent = parentContent;
         this.session = session;
         this.calls = new BlockingRequests(session);
         this.parent = parent;
@@ -65,7 +73,7 @@ public final class Receipts {
         try {
             BlockingRequests.Outcome outcome = calls.multi(all);
             while (outcome.failedAt(0, Code.NONODE)) {
-                calls.make(parent, new byte[0]);
+                calls.make(parent, parentContent.get());
                 outcome = calls.multi(all);
             }
             isSettled = true;

@@ -47,8 +47,16 @@ public final class SharedCounter {
         this.contention = contention;
         this.versions = CounterVersions.of(session);
         this.calls = new BlockingRequests(session);
-        this.receipts = new Receipts(session, path);
+        this.receipts = new Receipts(session, path, this::knownContent);
         this.path = path;
+    }
+
+    /** A counter that was deleted just before a write continues from the value that this session knows. */
+    private byte[] knownContent() {
+        CounterVersions.Version known = versions.latest(path);
+        return ByteBuffer.allocate(Long.BYTES)
+                .putLong(known == null ? 0 : known.value())
+                .array();
     }
 
     /** Returns the current value, which is 0 before the first addition. */

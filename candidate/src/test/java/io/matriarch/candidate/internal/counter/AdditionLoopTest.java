@@ -118,6 +118,19 @@ class AdditionLoopTest extends TwoSessions {
     }
 
     @Test
+    void countdownThatIsDeletedBeforeAWriteWithoutARead_continues() throws Exception {
+        SharedCounter counter = counter(NEVER, START);
+        long value = counter.add(1000);
+        for (int i = 0; i < (2 * START + 1) * SharedCounter.READ_INTERVAL - 1; i++) {
+            value = counter.add(-1);
+        }
+        String receipt = PATH + "/" + rival().children(PATH).getFirst();
+        rival().multi(List.of(Op.delete(receipt, -1), Op.delete(PATH, -1))).isOk();
+
+        assertThat(counter.add(-1)).isEqualTo(value - 1);
+    }
+
+    @Test
     void additionsWhoseRepliesAreLost_countOnce() throws Exception {
         SharedCounter counter = counter(NEVER, START);
         proxy.dropReply(ZooDefs.OpCode.multi);
