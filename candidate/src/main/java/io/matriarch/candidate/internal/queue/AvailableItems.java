@@ -137,9 +137,17 @@ final class AvailableItems {
         if (contradictsProgress(item)) {
             return ClaimProgress.endEpoch(layout, acl);
         }
-        return before.isKnown() && item.equals(unsettled.peek())
-                ? List.of(before.advanceTo(layout, item.name))
-                : List.of();
+        return before.isKnown() && item.equals(unsettled.peek()) ? before.advanceTo(layout, item.name) : List.of();
+    }
+
+    /** Returns the test of whether a completion of an item from this list may count itself. */
+    HeadClaim.CompletionCheck completionCheck(QueueLayout layout) {
+        // Captures no list, because a claim can outlive many of them.
+        LongSupplier now = clock;
+        boolean isKnown = before.isKnown();
+        long claimedNanos = now.getAsLong();
+        return calls -> isKnown
+                && (now.getAsLong() - claimedNanos < TRUST_NANOS || ClaimProgress.mayCountCompletion(calls, layout));
     }
 
     synchronized void claimed(Item item) {

@@ -1,6 +1,7 @@
 package io.matriarch.candidate.internal.queue;
 
 import io.matriarch.candidate.internal.blocking.BlockingRequests;
+import io.matriarch.candidate.internal.znode.QueuePosition;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.apache.zookeeper.CreateMode;
@@ -31,7 +32,11 @@ record ClaimProgress(String epoch, String lastClaimed) {
         Stat taken = calls.exists(layout.taken());
         BlockingRequests.Znode head =
                 taken == null ? null : calls.read(layout.items()).orElse(null);
-        if (taken == null || head == null) {
+        // Without an epoch, consumers write to neither znode, so a user's data stays.
+        if (taken == null
+                || head == null
+                || taken.getDataLength() > 0
+                || !QueuePosition.matches(layout.items(), head.content())) {
             return UNKNOWN;
         }
         // The cversion counts both the creations and the deletions of children.
@@ -56,6 +61,17 @@ record ClaimProgress(String epoch, String lastClaimed) {
         }
     }
 
+    /** Returns whether {@link #countCompletion} would overwrite no data. */
+    static boolean mayCountCompletion(BlockingRequests calls, QueueLayout layout)
+            throws KeeperException, InterruptedException {
+        try {
+            Stat taken = calls.exists(layout.taken());
+            return taken != null && taken.getDataLength() == 0;
+        } catch (KeeperException.NoAuthException e) {
+            return false;
+        }
+    }
+
     /** The operation that keeps the epoch going when a completion deletes its mark. */
     static Op countCompletion(QueueLayout layout) {
         return Op.setData(layout.taken(), new byte[0], -1);
@@ -67,9 +83,12 @@ record ClaimProgress(String epoch, String lastClaimed) {
         return List.of(Op.create(tick, new byte[0], acl, CreateMode.EPHEMERAL), Op.delete(tick, -1));
     }
 
-    /** The operation that publishes a claim of the oldest available item in this epoch. */
-    Op advanceTo(QueueLayout layout, String name) {
-        return Op.setData(layout.items(), (epoch + QueueLayout.numberOf(name)).getBytes(StandardCharsets.US_ASCII), -1);
+    /** The operation that publishes a claim of the oldest available item in this epoch. None if its name has no number. */
+    List<Op> advanceTo(QueueLayout layout, String name) {
+        byte[] position = (epoch + QueueLayout.numberOf(name)).getBytes(StandardCharsets.US_ASCII);
+        return QueuePosition.matches(layout.items(), position)
+                ? List.of(Op.setData(layout.items(), position, -1))
+                : List.of();
     }
 
     boolean isKnown() {

@@ -35,6 +35,7 @@ final class HeadClaim implements QueueClaim {
     private final String name;
     private final String item;
     private final String mark;
+    private final CompletionCheck completionCheck;
     private final byte[] token = UUID.randomUUID().toString().getBytes(StandardCharsets.US_ASCII);
 
     private volatile byte[] content = new byte[0];
@@ -45,7 +46,14 @@ final class HeadClaim implements QueueClaim {
     /** An earlier completion may have been applied. */
     private volatile boolean mayBeCompleted;
 
-    private HeadClaim(Session session, ZooKeeper client, QueueLayout layout, String name) {
+    /** Decides whether a completion updates the {@link ClaimProgress}. One that does not ends the epoch. */
+    interface CompletionCheck {
+        boolean mayCount(BlockingRequests calls) throws KeeperException, InterruptedException;
+    }
+
+    private HeadClaim(
+            Session session, ZooKeeper client, QueueLayout layout, String name, CompletionCheck completionCheck) {
+        this.completionCheck = completionCheck;
         this.session = session;
         this.client = client;
         this.layout = layout;
@@ -60,9 +68,14 @@ final class HeadClaim implements QueueClaim {
      * @param progressOps update the {@link ClaimProgress} together with the claim
      */
     static Optional<QueueClaim> tryClaim(
-            Session session, BlockingRequests calls, QueueLayout layout, String name, List<Op> progressOps)
+            Session session,
+            BlockingRequests calls,
+            QueueLayout layout,
+            String name,
+            List<Op> progressOps,
+            CompletionCheck completionCheck)
             throws KeeperException, InterruptedException {
-        HeadClaim claim = new HeadClaim(session, calls.client(), layout, name);
+        HeadClaim claim = new HeadClaim(session, calls.client(), layout, name, completionCheck);
         boolean isSettled = false;
         try {
             Attempt attempt = claim.acquire(calls.on(claim.client), progressOps);
@@ -193,14 +206,15 @@ final class HeadClaim implements QueueClaim {
             return false;
         }
         boolean wasAttempted = mayBeCompleted;
-        mayBeCompleted = true;
         BlockingRequests calls = new BlockingRequests(session);
         boolean isDone = false;
         try {
-            BlockingRequests.Outcome outcome = multi(
-                    calls.on(client),
-                    List.of(Op.delete(mark, markVersion), Op.delete(item, -1)),
-                    List.of(ClaimProgress.countCompletion(layout)));
+            List<Op> progressOps = completionCheck.mayCount(calls.on(client))
+                    ? List.of(ClaimProgress.countCompletion(layout))
+                    : List.of();
+            mayBeCompleted = true;
+            BlockingRequests.Outcome outcome =
+                    multi(calls.on(client), List.of(Op.delete(mark, markVersion), Op.delete(item, -1)), progressOps);
             isDone = outcome.isOk(Code.NONODE, Code.BADVERSION)
                     || (outcome.failedAt(0, Code.NONODE)
                             && (outcome.wasRetried() || wasAttempted)

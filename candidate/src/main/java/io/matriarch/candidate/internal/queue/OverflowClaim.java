@@ -55,7 +55,7 @@ final class OverflowClaim implements QueueClaim {
             return Optional.empty();
         }
         if (copy.content().length > Limits.maxContentBytes(PATHS * Limits.bytes(source))) {
-            return HeadClaim.tryClaim(session, calls, layout, name, List.of());
+            return HeadClaim.tryClaim(session, calls, layout, name, List.of(), _ -> false);
         }
         String counted = QueueLayout.movedName(name, QueueLayout.deliveriesOf(name, stat) + 1);
         OverflowBuckets.Bucket bucket = OverflowBuckets.of(session).reserve(layout, calls.client(), counted);
@@ -72,7 +72,7 @@ final class OverflowClaim implements QueueClaim {
             claim.buckets.abandon(bucket);
             return Optional.empty();
         } catch (KeeperException.NoAuthException e) {
-            return HeadClaim.tryClaim(session, calls, layout, name, List.of());
+            return HeadClaim.tryClaim(session, calls, layout, name, List.of(), _ -> false);
         } finally {
             if (!isSettled) {
                 claim.undo();

@@ -314,7 +314,12 @@ public final class PersistentQueue {
         Optional<QueueClaim> claim = item.isOverflow()
                 ? OverflowClaim.tryClaim(session, limited, layout, item.name())
                 : HeadClaim.tryClaim(
-                        session, limited, layout, item.name(), items.progressOps(item, layout, session.acl()));
+                        session,
+                        limited,
+                        layout,
+                        item.name(),
+                        items.progressOps(item, layout, session.acl()),
+                        items.completionCheck(layout));
         if (claim.isPresent()) {
             items.claimed(item);
             if (items.hasBacklog() && QueueBacklog.schedulesRefill(item.name())) {

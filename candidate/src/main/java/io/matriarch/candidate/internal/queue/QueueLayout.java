@@ -1,5 +1,6 @@
 package io.matriarch.candidate.internal.queue;
 
+import io.matriarch.candidate.internal.znode.QueuePosition;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
@@ -36,7 +37,7 @@ record QueueLayout(String path) {
     private static final int COUNT_START = ID_START - 13;
 
     String items() {
-        return path + "/items";
+        return path + QueuePosition.ITEMS;
     }
 
     String backlog() {
@@ -44,7 +45,7 @@ record QueueLayout(String path) {
     }
 
     String taken() {
-        return path + "/taken";
+        return path + QueuePosition.TAKEN;
     }
 
     String overflow() {

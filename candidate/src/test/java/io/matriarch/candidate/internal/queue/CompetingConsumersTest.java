@@ -211,7 +211,7 @@ class CompetingConsumersTest extends TwoSessions {
         assertDelivered(consumers, 1, 2, 3);
         release(held);
         assertThat(operator()
-                        .multi(List.of(Op.setData("/q/taken", new byte[1], -1)))
+                        .multi(List.of(Op.setData("/q/taken", new byte[0], -1)))
                         .isOk())
                 .isTrue();
         nowNanos.addAndGet(AvailableItems.MAX_AGE_NANOS);
@@ -235,6 +235,24 @@ class CompetingConsumersTest extends TwoSessions {
         nowNanos.addAndGet(AvailableItems.TRUST_NANOS);
         assertThat(consumers.getFirst().take(TIMEOUT).orElseThrow().deliveries())
                 .isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/q/items, 0", "/q/taken, 0", "/q/items, 3", "/q/taken, 3"})
+    void dataOfAUser_stays_andTheOrderToo(String path, int takenBefore) throws Exception {
+        add(8);
+        operator().make("/q/taken", new byte[0]);
+        List<PersistentQueue> consumers = consumers(2);
+        assertDelivered(consumers, IntStream.range(0, takenBefore).toArray());
+        nowNanos.addAndGet(AvailableItems.TRUST_NANOS);
+        QueueClaim held = consumers.getFirst().take(TIMEOUT).orElseThrow();
+        byte[] data = {'1', ':', '2'};
+        assertThat(operator().multi(List.of(Op.setData(path, data, -1))).isOk()).isTrue();
+        nowNanos.addAndGet(AvailableItems.TRUST_NANOS);
+
+        assertThat(held.complete()).isTrue();
+        assertDelivered(consumers, IntStream.range(takenBefore + 1, 8).toArray());
+        assertThat(operator().read(path).orElseThrow().content()).isEqualTo(data);
     }
 
     /** The invariant: a take gets an available item, and the oldest one unless its consumer took another within the last 100 ms. */
