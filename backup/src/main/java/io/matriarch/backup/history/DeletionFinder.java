@@ -1,6 +1,7 @@
 package io.matriarch.backup.history;
 
 import io.matriarch.backup.history.Incident.Loss;
+import io.matriarch.backup.subtree.QueuePositions;
 import io.matriarch.backup.subtree.ZnodePaths;
 import io.matriarch.core.tree.Znode;
 import io.matriarch.server.history.ZnodeChange;
@@ -152,7 +153,9 @@ public final class DeletionFinder {
         if (isShortLived || ZnodePaths.sequenceOf(deleted.name()) >= 0) {
             return Loss.ROUTINE;
         }
-        return data == null || data.length() == 0 ? Loss.NAMES : Loss.DATA;
+        return data == null || data.length() == 0 || QueuePositions.matches(deleted.path(), data)
+                ? Loss.NAMES
+                : Loss.DATA;
     }
 
     /** Whether a session creates a lasting znode in or next to what it has just deleted, or moves an item of a queue. */

@@ -1,6 +1,7 @@
 package io.matriarch.backup.history;
 
 import io.matriarch.backup.subtree.InterimAcls;
+import io.matriarch.backup.subtree.QueuePositions;
 import io.matriarch.backup.subtree.ZnodePaths;
 import io.matriarch.core.tree.Znode;
 import io.matriarch.server.history.ZnodeChange;
@@ -46,6 +47,7 @@ final class OverwriteFinder {
         if (before == null
                 || before.ephemeralOwner() != 0
                 || ZnodePaths.isReserved(change.path())
+                || QueuePositions.isAdvance(change, before.data())
                 || !destroys(change, before)) {
             return;
         }

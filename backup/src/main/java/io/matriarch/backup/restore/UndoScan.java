@@ -1,6 +1,7 @@
 package io.matriarch.backup.restore;
 
 import io.matriarch.backup.archive.Archive;
+import io.matriarch.backup.subtree.QueuePositions;
 import io.matriarch.backup.subtree.SourceZnode.Role;
 import io.matriarch.backup.subtree.SparseTree;
 import io.matriarch.backup.subtree.ZnodePaths;
@@ -90,6 +91,9 @@ final class UndoScan implements Archive.Visitor {
         boolean isOwn = sessions.contains(header.clientId());
         ZnodeChange.forEach(txn, change -> {
             Znode znode = before.find(change.path());
+            if (znode != null && QueuePositions.isAdvance(change, znode.data())) {
+                return;
+            }
             boolean isRestorable =
                     znode != null && znode.ephemeralOwner() == 0 && !ZnodePaths.isReserved(change.path());
             if (znode != null && isRestorable && isOwn && ZnodeChange.isWithin(change.path(), root)) {
@@ -118,7 +122,8 @@ final class UndoScan implements Archive.Visitor {
         }
         SparseTree.Node node = found.at(path);
         // Clients can create a znode again, so that the session deletes it twice. The first one had the real state.
-        if (node.role() != Role.RESTORED || (isOfDeletes && node.dataBytes() == 0 && state.dataBytes() > 0)) {
+        boolean hasData = state.dataBytes() > 0 && !QueuePositions.matches(path, znode.data());
+        if (node.role() != Role.RESTORED || (isOfDeletes && node.dataBytes() == 0 && hasData)) {
             PastContent content = state.content();
             node.set(Role.RESTORED, content.withAcl(originalAcls.getOrDefault(path, content.acl())));
         } else if (isOfDeletes && ZnodePaths.sequenceOf(path) >= 0 && znode.createdChildren() == 0) {

@@ -19,17 +19,24 @@ import org.jspecify.annotations.Nullable;
 public record LiveZnode(@Nullable Stat stat, @Nullable Bytes data, List<ACL> acl, List<String> children) {
     public static final LiveZnode UNREADABLE = new LiveZnode(null, null, List.of(), List.of());
 
-    boolean hasDataOf(SourceZnode saved) throws IOException {
-        if (saved.dataBytes() != (data == null ? 0 : data.length())) {
+    /** All positions of a queue's consumers count as the same data. */
+    boolean hasDataOf(String path, SourceZnode saved) throws IOException {
+        if (isPosition(path) && QueuePositions.matches(path, saved)) {
+            return true;
+        } else if (saved.dataBytes() != (data == null ? 0 : data.length())) {
             return false;
         }
         byte[] wanted = saved.data();
         return Objects.equals(data, wanted == null ? null : Bytes.wrap(wanted));
     }
 
-    /** Whether the znode was created without data and has not been written since. */
-    boolean isBlank() {
-        return stat != null && stat.getVersion() == 0 && (data == null || data.length() == 0);
+    /** Whether the znode was created without data and has not been written since, except by the consumers of a queue. */
+    boolean isBlank(String path) {
+        return isPosition(path) || (stat != null && stat.getVersion() == 0 && (data == null || data.length() == 0));
+    }
+
+    boolean isPosition(String path) {
+        return stat != null && QueuePositions.matches(path, data);
     }
 
     /** Compat: some ZooKeeper releases show the marker of a container or TTL znode as its owner. */

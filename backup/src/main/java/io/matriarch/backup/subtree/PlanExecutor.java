@@ -364,7 +364,7 @@ public final class PlanExecutor {
             throws KeeperException, IOException, InterruptedException {
         LiveZnode now = mayBeDone ? live.read(change.path(), false) : null;
         if (now == null
-                || !now.isBlank()
+                || !now.isBlank(change.path())
                 || !InterimAcls.isInterim(now.acl(), change.znode().acl())) {
             create(client, change, null, marked);
         }
@@ -430,7 +430,7 @@ public final class PlanExecutor {
             return;
         } else if (code == Code.NOTEMPTY
                 && change.isReplacement()
-                && change.dataBytes() == 0
+                && !QueuePositions.hasOtherData(change.path(), change.znode())
                 && change.znode().acl().equals(Ids.OPEN_ACL_UNSAFE)) {
             // A client uses the container again. It has no content that the servers could delete.
             return;
@@ -485,8 +485,8 @@ public final class PlanExecutor {
                     && !acls.grants(change.acl(), Perms.READ);
         }
         return switch (change.kind()) {
-            case CREATE -> now.hasDataOf(change.znode()) && hasAclOf(now, change);
-            case SET_DATA -> now.hasDataOf(change.znode());
+            case CREATE -> now.hasDataOf(change.path(), change.znode()) && hasAclOf(now, change);
+            case SET_DATA -> now.hasDataOf(change.path(), change.znode());
             case SET_ACL -> hasAclOf(now, change);
             case APPEND, DELETE -> false;
         };

@@ -177,11 +177,11 @@ public final class SubtreePlanner {
         List<ACL> acl = saved.acl();
         boolean isInterim = InterimAcls.isInterim(now.acl(), acl);
         boolean hasSameAcl = isInterim || MaskedAcls.isSame(now.acl(), acl);
-        boolean hasSameData = now.hasDataOf(saved);
+        boolean hasSameData = now.hasDataOf(path, saved);
         boolean isSame = hasSameAcl && hasSameData;
         boolean isRecreated = policy.recreated() != null && stat.getCzxid() != saved.czxid();
         // Clients create a missing parent without data and with the default ACL. Filling it in destroys nothing.
-        boolean isPlaceholder = now.isBlank()
+        boolean isPlaceholder = now.isBlank(path)
                 && (isInterim
                         || (isRecreated
                                 && (hasSameAcl
@@ -192,7 +192,9 @@ public final class SubtreePlanner {
             planDisplaced(path, saved);
             return true;
         }
-        boolean isLater = policy.overwrites() && stat.getMzxid() > policy.overwritesUpTo();
+        boolean isLater = policy.overwrites()
+                && stat.getMzxid() > policy.overwritesUpTo()
+                && !(hasSameData && now.isPosition(path));
         boolean isWritten = isSame
                 || isPlaceholder
                 || (policy.overwrites() && !isLater && save(path, now, isInterim ? acl : now.acl()));
@@ -268,16 +270,16 @@ public final class SubtreePlanner {
     }
 
     /** Whether to replace a znode that the servers might delete. Reports one that cannot be replaced, because it has children. */
-    private boolean mustReplace(String path, SourceZnode saved, LiveZnode now, Stat stat) {
+    private boolean mustReplace(String path, SourceZnode saved, LiveZnode now, Stat stat) throws IOException {
         Lifetime lifetime = Objects.requireNonNull(policy.recreated()).lifetimeOf(path, stat.getCzxid());
         boolean isSuspect = lifetime == Lifetime.TEMPORARY
-                || (lifetime == Lifetime.UNKNOWN && now.isBlank() && saved.dataBytes() > 0);
+                || (lifetime == Lifetime.UNKNOWN && now.isBlank(path) && QueuePositions.hasOtherData(path, saved));
         if (!isSuspect || saved.mode() != CreateMode.PERSISTENT || path.equals(ZnodePaths.ROOT)) {
             return false;
         } else if (stat.getNumChildren() == 0) {
             return true;
         }
-        if (lifetime == Lifetime.TEMPORARY && saved.dataBytes() > 0 && !hasLastingChild(saved)) {
+        if (lifetime == Lifetime.TEMPORARY && QueuePositions.hasOtherData(path, saved) && !hasLastingChild(saved)) {
             plan.problems.add(
                     new Problem(
                             path,
