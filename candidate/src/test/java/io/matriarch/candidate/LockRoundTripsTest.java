@@ -165,14 +165,14 @@ class LockRoundTripsTest extends TwoSessions {
         CompletableFuture<Void> create = hold(OpCode.create2, "/lock");
         FutureTask<HeldLock> acquired = new FutureTask<>(session.lock("/lock")::acquire);
         new Thread(acquired).start();
-        await().untilAsserted(() -> assertThat(sent).containsExactly("create /lock", "list /lock"));
+        await().untilAsserted(() -> assertThat(sent).containsExactly("create /lock", "check /lock", "list /lock"));
         create.complete(null);
 
         HeldLock held = acquired.get();
         String znode = "/lock/" + observer.getChildren("/lock", false).getFirst();
         assertThat(held.fencingToken()).isEqualTo(observer.exists(znode, false).getCzxid());
         held.close();
-        assertThat(sent).containsExactly("create /lock", "list /lock", "delete /lock");
+        assertThat(sent).containsExactly("create /lock", "check /lock", "list /lock", "delete /lock");
     }
 
     @Test
@@ -204,7 +204,12 @@ class LockRoundTripsTest extends TwoSessions {
     }
 
     @ParameterizedTest
-    @CsvSource({OpCode.create2 + ", REQUEST", OpCode.create2 + ", REPLY", OpCode.getChildren + ", REPLY"})
+    @CsvSource({
+        OpCode.create2 + ", REQUEST",
+        OpCode.create2 + ", REPLY",
+        OpCode.multi + ", REPLY",
+        OpCode.getChildren + ", REPLY"
+    })
     void lockWhoseConnectionIsCut_hasExactlyOneZnode(int operation, ClientProxy.Cut cut) throws Exception {
         AtomicBoolean isCut = cutOnce(operation, "/lock", cut);
         HeldLock held = session.lock("/lock").tryAcquire(TIMEOUT).orElseThrow();
@@ -225,20 +230,24 @@ class LockRoundTripsTest extends TwoSessions {
     void freePermit_takesTwoRoundTripsToAcquire_andOneToRelease() throws Exception {
         CompletableFuture<Void> turn = hold(OpCode.create2, "/pool/line");
         FutureTask<Optional<HeldLock>> acquired = startPermit(TIMEOUT);
-        await().untilAsserted(() ->
-                assertThat(sent).containsExactly("create /pool/line", "list /pool/line", "list /pool/permits"));
+        await().untilAsserted(() -> assertThat(sent)
+                .containsExactly("create /pool/line", "check /pool/line", "list /pool/line", "list /pool/permits"));
         sent.clear();
         CompletableFuture<Void> permit = hold(OpCode.create2, "/pool/permits");
         turn.complete(null);
-        await().untilAsserted(() ->
-                assertThat(sent).containsExactly("create /pool/permits", "list /pool/permits", "delete /pool/line"));
+        await().untilAsserted(() -> assertThat(sent)
+                .containsExactly(
+                        "create /pool/permits", "check /pool/permits", "list /pool/permits", "delete /pool/line"));
         sent.clear();
         permit.complete(null);
 
         HeldLock taken = acquired.get().orElseThrow();
         assertThat(observer.getChildren("/pool/line", false)).isEmpty();
+        assertThat(sent).isEmpty();
         taken.close();
-        assertThat(sent).containsExactly("delete /pool/permits");
+        // A holder starts to watch for rivals after 5 ms. If the release overtakes that list, it is sent without a
+        // watch.
+        assertThat(sent).filteredOn(request -> !request.equals("list /pool")).containsExactly("delete /pool/permits");
     }
 
     @Test
@@ -259,7 +268,7 @@ class LockRoundTripsTest extends TwoSessions {
 
     @Test
     void callerThatHasSeenAQueue_listsNoPermitsBeforeItsTurn() throws Exception {
-        two.semaphore("/pool", 1).tryAcquire(TIMEOUT).orElseThrow();
+        assertThat(two.semaphore("/pool", 1).tryAcquire(TIMEOUT)).isPresent();
         new Thread(new FutureTask<>(() -> two.semaphore("/pool", 1).tryAcquire(TIMEOUT))).start();
         await().until(() -> observer.getChildren("/pool/line", false).size() == 1);
         FutureTask<Optional<HeldLock>> first = startPermit(TIMEOUT);
@@ -269,10 +278,11 @@ class LockRoundTripsTest extends TwoSessions {
         sent.clear();
         watched.clear();
 
-        startPermit(TIMEOUT);
+        FutureTask<Optional<HeldLock>> second = startPermit(TIMEOUT);
 
         await().until(() -> watched.stream().anyMatch(path -> path.startsWith("/pool/line/")));
         assertThat(sent).contains("create /pool/line").doesNotContain("list /pool/permits");
+        second.cancel(true);
     }
 
     @Test

@@ -279,6 +279,9 @@ final class Campaign {
 
         @Override
         public void on(CampaignEvent.Listed event) {
+            if (event.isConfirmed()) {
+                tenure.confirmCreation();
+            }
             switch (event.code()) {
                 case OK -> found(event.names());
                 case NONODE -> missing(own::createWithParents);

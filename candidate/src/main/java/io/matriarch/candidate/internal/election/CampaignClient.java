@@ -10,6 +10,7 @@ import io.matriarch.candidate.internal.session.WatchScope;
 import io.matriarch.candidate.internal.znode.ResultCodes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -25,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 final class CampaignClient {
     private static final byte[] NO_CONTENT = new byte[0];
     private static final int OK = Code.OK.intValue();
+
+    /** A parent with more content is listed instead of read. A reply above {@code jute.maxbuffer} would close the connection. */
+    private static final int MAX_PARENT_CONTENT_BYTES = 1024;
 
     private final SessionKeeper keeper;
     private final String parent;
@@ -148,13 +152,18 @@ final class CampaignClient {
                                             stat == null ? 0 : stat.getEphemeralOwner(),
                                             stat == null ? 0 : stat.getCzxid()));
                         });
+        AtomicBoolean isConfirmed = new AtomicBoolean();
+        if (pipelining.mayBeFree(queue.settings())) {
+            renewals.confirmInOrder(client, parent, () -> isConfirmed.set(true));
+        }
         isWaiting = false;
         boolean isListSent = queue.lists()
                 .listLock(
                         client,
                         parent,
                         null,
-                        (code, names) -> deliver(client, new CampaignEvent.Listed(effect.generation(), code, names)));
+                        (code, names) -> deliver(
+                                client, new CampaignEvent.Listed(effect.generation(), code, names, isConfirmed.get())));
         if (isListSent) {
             followUp.sendBehind(this, client);
         }
@@ -188,10 +197,24 @@ final class CampaignClient {
         if (isRejoining && queue.settings().process() != null && queue.lists().isKnownToFit(client, parent)) {
             checkListable(effect, client, 2 * queue.lists().lastCount(parent));
         } else if (!mayHaveZnode && queue.settings().goal() == CampaignGoal.MEMBERSHIP) {
-            checkListable(effect, client, ChildLists.assumedCapacity(client));
+            checkGroup(effect, client);
         } else {
             sendList(effect, client);
         }
+    }
+
+    /** As {@link #checkListable}, for a parent whose content may have any size. */
+    private void checkGroup(CampaignEffect.ListCandidates effect, ZooKeeper client) {
+        Requests.on(client).exists(parent, (number, _, _, stat) -> {
+            Code code = ResultCodes.codeOf(number);
+            if (ResultCodes.isLoss(code) || code == Code.NONODE) {
+                deliver(client, new CampaignEvent.Listed(effect.generation(), code, List.of()));
+            } else if (code == Code.OK && stat.getDataLength() <= MAX_PARENT_CONTENT_BYTES) {
+                checkListable(effect, client, ChildLists.assumedCapacity(client));
+            } else {
+                sendList(effect, client);
+            }
+        });
     }
 
     /**

@@ -30,7 +30,10 @@ sealed interface CampaignEffect {
         }
     }
 
-    /** Creates the znode and lists the candidates in one round trip. The replies are NodeCreated and then Listed. */
+    /**
+     * Creates the znode and lists the candidates in one round trip. The host may send a confirmation between the two. The replies are
+     * NodeCreated and then Listed.
+     */
     record CreateAndList(int generation, String pathPrefix) implements Request {
         @Override
         public void performOn(Handler handler) {

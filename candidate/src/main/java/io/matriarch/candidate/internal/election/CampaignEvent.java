@@ -64,8 +64,12 @@ sealed interface CampaignEvent {
         }
     }
 
-    /** A list of the candidates. */
-    record Listed(int generation, Code code, List<String> names) implements Reply {
+    /** A list of the candidates. {@code isConfirmed} means that the confirmation of a {@link CampaignEffect.CreateAndList} committed. */
+    record Listed(int generation, Code code, List<String> names, boolean isConfirmed) implements Reply {
+        Listed(int generation, Code code, List<String> names) {
+            this(generation, code, names, false);
+        }
+
         @Override
         public void dispatchTo(Handler handler) {
             handler.on(this);

@@ -1,6 +1,7 @@
 package io.matriarch.candidate.internal.election;
 
 import io.matriarch.candidate.Leadership;
+import io.matriarch.candidate.internal.session.Requests;
 import io.matriarch.candidate.internal.session.Session;
 import io.matriarch.candidate.internal.znode.Limits;
 import io.matriarch.candidate.internal.znode.ResultCodes;
@@ -64,7 +65,19 @@ final class LeaseRenewals {
         waiting.add(new Renewal(client, path, then));
     }
 
-    /** Notifies the client of a lease that no confirmation of this class may have preceded. */
+    /**
+     * As {@link #confirm}, but in order with the session's ordinary requests, and in a transaction of its own. No lease depends on it yet,
+     * and its failure must not delay a renewal.
+     */
+    void confirmInOrder(ZooKeeper client, String path, Runnable onCommit) {
+        Requests.on(client).multi(List.of(Op.check(path, -1)), (code, _, _, _) -> {
+            if (ResultCodes.codeOf(code) == Code.OK) {
+                onCommit.run();
+            }
+        });
+    }
+
+    /** Notifies the client of a lease that may rest on {@link #confirmInOrder} alone. */
     void granted(ZooKeeper client, Leadership leadership) {
         timeout.leaseEndsAt(client, System.nanoTime() + leadership.remaining().toNanos());
     }

@@ -7,8 +7,9 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
 
 /**
- * Decides whether a lock is acquired in one round trip. Its candidate then sends the create and the list together. The create is the first
- * confirmation of the lease, and its reply has the fencing token. The list shows that the znode exists. Thread-safe.
+ * Decides whether a lock is acquired in one round trip. Its candidate then sends the create, the first confirmation and the
+ * list together. The reply to the create has the fencing token. The confirmation checks the parent, because the name of the znode is not
+ * known yet, and the list shows that the znode exists. Thread-safe.
  *
  * <p>That skips two requests that also check permissions, so their outcome must be known:
  *
@@ -36,6 +37,12 @@ final class Pipelining {
                 && client != null
                 && session.services().childLists().isKnownToFit(client, path)
                 && acl.stream().anyMatch(Pipelining::letsCreatorRead);
+    }
+
+    /** False if the last list showed a queue. A confirmation would then probably be a wasted transaction. */
+    boolean mayBeFree(CampaignSettings settings) {
+        return !settings.blocks().equals(CampaignSettings.ALL)
+                || session.services().childLists().lastCount(settings.parent()) <= 1;
     }
 
     private static boolean letsCreatorRead(ACL entry) {

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * time at which the confirmation was sent, so a slow reply or a paused process never extends it.
  * </ul>
  *
- * <p>The confirmation may be older than the list, so the next candidate in the queue can have one ready ({@link #prepare}). The create of a
- * lock's znode is a committed write too, and serves as its first confirmation while it is recent ({@link #grantOnCreation}).
+ * <p>The confirmation may be older than the list, so the next candidate in the queue can have one ready ({@link #prepare}). A lock can send
+ * the first one with its create ({@link #grantOnCreation}). The create alone grants nothing: the test kit recognizes a lease by its multi.
  */
 final class Tenure {
     private final Outbox outbox;
@@ -52,7 +52,7 @@ final class Tenure {
     /** The create of the znode, or null unless it was committed over the current connection and has granted no lease yet. */
     private @Nullable Creation creation;
 
-    private record Creation(String path, long czxid, long sentNanos) {}
+    private record Creation(String path, long czxid, long sentNanos, boolean isConfirmed) {}
 
     /** Creates a tenure without a lease. Leases check their expiry against {@code clock}, in monotonic nanoseconds. */
     Tenure(Outbox outbox, LongSupplier clock) {
@@ -93,7 +93,15 @@ final class Tenure {
 
     /** Records that this session has created the znode {@code path}. */
     void created(String path, long czxid, long sentNanos) {
-        creation = new Creation(path, czxid, sentNanos);
+        creation = new Creation(path, czxid, sentNanos, false);
+    }
+
+    /** Records that the confirmation that was sent directly after the create has committed. */
+    void confirmCreation() {
+        Creation known = creation;
+        if (known != null) {
+            creation = new Creation(known.path, known.czxid, known.sentNanos, true);
+        }
     }
 
     /** Discards the create, because another znode has taken its name. */
@@ -101,13 +109,13 @@ final class Tenure {
         creation = null;
     }
 
-    /** Whether a lease that counts from the create would not be overdue for its renewal. */
+    /** Whether the create is confirmed, and a lease that counts from it would not be overdue for its renewal. */
     boolean isCreationRecent(long now, int timeoutMillis) {
         Creation known = creation;
-        return known != null && now - known.sentNanos < Lease.renewalNanos(timeoutMillis);
+        return known != null && known.isConfirmed && now - known.sentNanos < Lease.renewalNanos(timeoutMillis);
     }
 
-    /** Grants a lease on the create of {@code path}, which is first. Returns false unless that create is recent. */
+    /** Grants a lease on the create of {@code path}, which is first. Returns false unless that create is confirmed and recent. */
     boolean grantOnCreation(String path, long now, long sessionId, int timeoutMillis) {
         Creation recent = isCreationRecent(now, timeoutMillis) ? creation : null;
         creation = null;

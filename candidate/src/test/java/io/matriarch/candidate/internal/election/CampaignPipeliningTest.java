@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.KeeperException.Code;
 import org.junit.jupiter.api.Test;
 
-/** A lock that sends its create and its list together, one step at a time. */
+/** A lock that sends its create, its confirmation and its list together, one step at a time. */
 class CampaignPipeliningTest extends CampaignSteps {
     private static final String PREFIX = "_c_00000000-0000-0000-0000-000000000002-write-lock-";
     private static final String NAME = PREFIX + "0000000007";
@@ -28,6 +28,11 @@ class CampaignPipeliningTest extends CampaignSteps {
         return step(lock, new CampaignEvent.NodeCreated(generation, Code.OK, PATH, SESSION, TOKEN));
     }
 
+    /** The list that was sent with the create, after a confirmation that has committed. */
+    private List<CampaignEffect> confirmedList(String... names) {
+        return step(lock, new CampaignEvent.Listed(generation, Code.OK, List.of(names), true));
+    }
+
     private List<CampaignEffect> list(String... names) {
         return step(lock, new CampaignEvent.Listed(generation, Code.OK, List.of(names)));
     }
@@ -39,7 +44,7 @@ class CampaignPipeliningTest extends CampaignSteps {
         pass(100);
         assertThat(step(lock, new CampaignEvent.NodeCreated(generation, Code.OK, PATH, SESSION, TOKEN)))
                 .hasOnlyElementsOfType(CampaignEffect.Notify.class);
-        assertThat(list(NAME)).hasOnlyElementsOfType(CampaignEffect.Notify.class);
+        assertThat(confirmedList(NAME)).hasOnlyElementsOfType(CampaignEffect.Notify.class);
 
         Lease lease = Objects.requireNonNull(lock.lease());
         assertThat(lease.fencingToken()).isEqualTo(TOKEN);
@@ -49,7 +54,7 @@ class CampaignPipeliningTest extends CampaignSteps {
     @Test
     void holder_watchesItsZnodeAfterAPause_andRenewsItsLease() {
         create();
-        list(NAME);
+        confirmedList(NAME);
         assertThat(step(lock, new CampaignEvent.WatchRequested()))
                 .containsExactly(new CampaignEffect.ReadOwnNode(generation, PATH));
         assertThat(lock.deadlineNanos()).isEqualTo(TimeUnit.MILLISECONDS.toNanos(TIMEOUT / 8));
@@ -62,17 +67,35 @@ class CampaignPipeliningTest extends CampaignSteps {
     }
 
     @Test
+    void withoutACommittedConfirmation_theLockConfirmsItsZnode() {
+        create();
+        assertConfirmsFirst(list(NAME));
+    }
+
+    @Test
+    void withoutACommittedConfirmation_aShortWaitEndsWithOne() {
+        create();
+        list(HOLDER, NAME);
+        assertThat(step(lock, new CampaignEvent.NodeChanged("/race/" + HOLDER)))
+                .containsExactly(
+                        new CampaignEffect.ListCandidates(generation, false),
+                        new CampaignEffect.Confirm(confirmation, PATH));
+        assertThat(list(NAME)).noneMatch(CampaignEffect.Notify.class::isInstance);
+        assertThat(lock.lease()).isNull();
+    }
+
+    @Test
     void afterASlowReply_theLockConfirmsItsZnode() {
         create();
         pass(TIMEOUT / 8);
-        assertConfirmsFirst(list(NAME));
+        assertConfirmsFirst(confirmedList(NAME));
     }
 
     @Test
     void afterAReconnect_theLockConfirmsItsZnode() {
         create();
         step(lock, new CampaignEvent.Disconnected());
-        assertThat(list(NAME)).isEmpty();
+        assertThat(confirmedList(NAME)).isEmpty();
         connect();
         assertConfirmsFirst(list(NAME));
     }
@@ -87,14 +110,14 @@ class CampaignPipeliningTest extends CampaignSteps {
     @Test
     void heldLock_isNotGranted() {
         create();
-        assertThat(list(HOLDER, NAME)).hasOnlyElementsOfType(CampaignEffect.ReadPredecessor.class);
+        assertThat(confirmedList(HOLDER, NAME)).hasOnlyElementsOfType(CampaignEffect.ReadPredecessor.class);
         assertThat(lock.lease()).isNull();
     }
 
     /** Waits behind another znode, and returns the effects of its deletion after {@code millis}. */
     private List<CampaignEffect> waitFor(long millis) {
         create();
-        list(HOLDER, NAME);
+        confirmedList(HOLDER, NAME);
         step(lock, new CampaignEvent.PredecessorRead(generation, Code.OK));
         step(lock, new CampaignEvent.OwnNodeRead(generation, Code.OK, SESSION, TOKEN));
         pass(millis);

@@ -45,7 +45,7 @@ final class ElectionWorld {
 
     private record Node(long czxid, long session) {}
 
-    /** @param isJoin whether the request is the create of a {@link CampaignEffect.CreateAndList} */
+    /** @param isJoin whether the request is part of a {@link CampaignEffect.CreateAndList} */
     private record Request(CampaignEffect effect, boolean isJoin) {}
 
     private final List<Candidate> candidates = new ArrayList<>();
@@ -113,7 +113,7 @@ final class ElectionWorld {
         return readyGrants;
     }
 
-    /** Grants whose only confirmation was the create. */
+    /** Grants whose only confirmation was sent with their create. */
     int pipelinedGrants() {
         return pipelinedGrants;
     }
@@ -188,6 +188,9 @@ final class ElectionWorld {
         private boolean isConnected;
         private boolean isPaused;
         private boolean hasSentConfirmation;
+
+        /** Whether the confirmation of the last {@link CampaignEffect.CreateAndList} was committed. */
+        private boolean isJoinConfirmed;
 
         /** The session ended, and the process has not heard of it yet; it opens another once it has. */
         private boolean isExpiryPending;
@@ -363,7 +366,8 @@ final class ElectionWorld {
                     }
                 } else if (effect instanceof CampaignEffect.CreateAndList e) {
                     send(new Request(new CampaignEffect.CreateNode(e.generation(), e.pathPrefix()), true));
-                    send(new Request(new CampaignEffect.ListCandidates(e.generation(), false), false));
+                    send(new Request(new CampaignEffect.Confirm(e.generation(), "/race"), true));
+                    send(new Request(new CampaignEffect.ListCandidates(e.generation(), false), true));
                 } else if (!(effect instanceof CampaignEffect.Finish)) {
                     hasSentConfirmation |= effect instanceof CampaignEffect.Confirm;
                     send(new Request(effect, false));
@@ -418,11 +422,17 @@ final class ElectionWorld {
         }
 
         private @Nullable CampaignEvent answer(Request request, Code code) {
+            if (request.isJoin() && request.effect() instanceof CampaignEffect.Confirm) {
+                isJoinConfirmed = code == Code.OK;
+                return null;
+            }
             CampaignEvent event = answer(request.effect(), code);
             if (request.isJoin() && event instanceof CampaignEvent.NodeCreated e && code == Code.OK) {
                 return new CampaignEvent.NodeCreated(e.generation(), code, e.path(), session, zxid);
             }
-            return event;
+            return request.isJoin() && event instanceof CampaignEvent.Listed e
+                    ? new CampaignEvent.Listed(e.generation(), code, e.names(), isJoinConfirmed)
+                    : event;
         }
 
         private @Nullable CampaignEvent answer(CampaignEffect effect, Code code) {

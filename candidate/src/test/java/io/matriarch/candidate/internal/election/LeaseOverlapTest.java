@@ -102,7 +102,7 @@ class LeaseOverlapTest {
 
     @Test
     @VerifyTier
-    void locksNeverOverlap_alsoIfTheirCreateIsTheirOnlyConfirmation() {
+    void locksNeverOverlap_alsoIfTheirOnlyConfirmationIsSentWithTheirCreate() {
         assertThat(locksAtRandom(4_000, GUARANTEED_MILLIS))
                 .as("locks granted on their create")
                 .isGreaterThan(1_000);
