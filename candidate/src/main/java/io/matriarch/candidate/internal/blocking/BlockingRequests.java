@@ -126,6 +126,39 @@ public final class BlockingRequests {
                 .orElse(null);
     }
 
+    /** The reply to one request of {@link #exists(String, String)}. It throws only if the caller uses it. */
+    public record StatReply(
+            String path, Code code, @Nullable Stat stat) {
+        /** Null if the znode does not exist. */
+        public @Nullable Stat get() throws KeeperException {
+            if (code != Code.OK && code != Code.NONODE) {
+                throw KeeperException.create(code, path);
+            }
+            return stat;
+        }
+    }
+
+    /** Checks two znodes in this order, in one round trip. */
+    public List<StatReply> exists(String first, String second) throws KeeperException, InterruptedException {
+        return this.<List<StatReply>>send((client, reply) -> {
+                    CompletableFuture<Void> _ = stat(client, first)
+                            .thenAcceptBoth(
+                                    stat(client, second),
+                                    (a, b) -> reply.accept(
+                                            ResultCodes.isUnanswered(a.code) ? a.code : b.code, List.of(a, b)));
+                })
+                .value;
+    }
+
+    private static CompletableFuture<StatReply> stat(ZooKeeper client, String path) {
+        CompletableFuture<StatReply> reply = new CompletableFuture<>();
+        Requests.on(client)
+                .exists(
+                        path,
+                        (code, _, _, stat) -> reply.complete(new StatReply(path, ResultCodes.codeOf(code), stat)));
+        return reply;
+    }
+
     /** Returns whether the znode exists, and watches it either way. */
     public boolean watch(String path, WatchScope scope) throws KeeperException, InterruptedException {
         return this.<Boolean>ifPresent(

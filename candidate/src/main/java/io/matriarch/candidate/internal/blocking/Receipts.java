@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
@@ -19,7 +20,8 @@ import org.apache.zookeeper.data.Stat;
  * Applies a transaction exactly once although its reply may be lost. The transaction also creates a receipt, a znode with a unique name, so
  * a retry fails if an earlier attempt was applied. The receipt is persistent and thus settles the question after a session expiry too.
  *
- * <p>The caller deletes its receipt when it knows the outcome. One that a crash has left behind is deleted by a later caller.
+ * <p>The caller deletes its receipt when it knows the outcome, or leaves that to the next write of a {@linkplain WriteBursts burst}. One
+ * that a crash has left behind is deleted by a later caller.
  */
 public final class Receipts {
     /** Far longer than any outage that a caller sits out, and than any plausible clock error. */
@@ -31,15 +33,17 @@ public final class Receipts {
 
     private final Session session;
     private final BlockingRequests calls;
+    private final WriteBursts bursts;
     private final String parent;
     private final Supplier<byte[]> parentContent;
 
     public Receipts(Session session, String parent) {
-        this(session, parent, () -> new byte[0]);
+        this(session, parent, () -> new byte[0], WriteBursts.of(session));
     }
 
     /** @param parentContent the content with which a missing parent is created */
-    public Receipts(Session session, String parent, Supplier<byte[]> parentContent) {
+    public Receipts(Session session, String parent, Supplier<byte[]> parentContent, WriteBursts bursts) {
+        this.bursts = bursts;
         this.parentContent = parentContent;
         this.session = session;
         this.calls = new BlockingRequests(session);
@@ -55,12 +59,44 @@ public final class Receipts {
         return attempt(ops, session.services().cleanup()::deleteUnique).isOk(expected);
     }
 
+    /** As {@link #apply}, between {@link WriteBursts#writeStarted} and its end. The request needs room for the path of a second receipt. */
+    public boolean applyInBurst(Op op, Code... expected) throws KeeperException, InterruptedException {
+        Optional<BlockingRequests.Outcome> outcome = attemptAfterPrevious(op);
+        return (outcome.isPresent() ? outcome.get() : attempt(List.of(op), this::dispose)).isOk(expected);
+    }
+
+    /**
+     * Sends a transaction that also deletes the previous receipt of the burst. Returns empty, and applies nothing, if there is no such
+     * receipt or this client may not delete it.
+     */
+    public Optional<BlockingRequests.Outcome> attemptAfterPrevious(Op op) throws KeeperException, InterruptedException {
+        String previous = bursts.takeReceipt(parent);
+        if (previous == null) {
+            return Optional.empty();
+        }
+        boolean mayRemain = true;
+        try {
+            BlockingRequests.Outcome outcome = attempt(List.of(op, Op.delete(previous, -1)), this::dispose);
+            boolean hasDeletionFailed = outcome.failedOp() == 1;
+            mayRemain = outcome.code() != Code.OK && !hasDeletionFailed;
+            return hasDeletionFailed ? Optional.empty() : Optional.of(outcome);
+        } finally {
+            if (mayRemain) {
+                dispose(previous);
+            }
+        }
+    }
+
+    private void dispose(String receipt) {
+        bursts.dispose(parent, receipt);
+    }
+
     /**
      * Returns the outcome of the transaction, which is OK if any attempt was applied. A failed operation has its index in {@code ops}.
      *
      * @param dispose receives the receipt of an applied transaction, and must see to its deletion
      */
-    public BlockingRequests.Outcome attempt(List<Op> ops, Consumer<String> dispose)
+    private BlockingRequests.Outcome attempt(List<Op> ops, Consumer<String> dispose)
             throws KeeperException, InterruptedException {
         if (ThreadLocalRandom.current().nextInt(SWEEP_ODDS) == 0) {
             sweep(Instant.now());

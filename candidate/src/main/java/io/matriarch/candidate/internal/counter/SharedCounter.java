@@ -4,10 +4,10 @@ import io.matriarch.candidate.internal.blocking.BlockingRequests;
 import io.matriarch.candidate.internal.blocking.LockWaiters;
 import io.matriarch.candidate.internal.blocking.Receipts;
 import io.matriarch.candidate.internal.blocking.TimeLimit;
+import io.matriarch.candidate.internal.blocking.WriteBursts;
 import io.matriarch.candidate.internal.session.Session;
 import io.matriarch.candidate.internal.znode.ResultCodes;
 import java.nio.ByteBuffer;
-import java.util.List;
 import java.util.Optional;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
@@ -15,8 +15,8 @@ import org.apache.zookeeper.Op;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A number in one znode. Each addition is a versioned write with a {@linkplain Receipts receipt}, and {@linkplain Backoff pauses} after a
- * conflict. Thread-safe.
+ * A number in one znode. Each addition is a versioned write with a {@linkplain Receipts receipt}, and {@linkplain WriteBursts#conflict pauses}
+ * after a conflict. Thread-safe.
  */
 public final class SharedCounter {
     /** Limits the reads of {@link #readAfterChange} where an fsync takes much longer than a round trip. */
@@ -32,22 +32,22 @@ public final class SharedCounter {
     private final CounterVersions versions;
     private final BlockingRequests calls;
     private final Receipts receipts;
-    private final Contention contention;
+    private final WriteBursts bursts;
     private final String path;
 
     /** A write on {@code version} that has lost against another. */
     private record Conflict(int version, long attemptNanos) {}
 
     public SharedCounter(Session session, String path) {
-        this(session, path, Contention.of(session));
+        this(session, path, WriteBursts.of(session));
     }
 
-    SharedCounter(Session session, String path, Contention contention) {
+    SharedCounter(Session session, String path, WriteBursts bursts) {
         this.session = session;
-        this.contention = contention;
+        this.bursts = bursts;
         this.versions = CounterVersions.of(session);
         this.calls = new BlockingRequests(session);
-        this.receipts = new Receipts(session, path, this::knownContent);
+        this.receipts = new Receipts(session, path, this::knownContent, bursts);
         this.path = path;
     }
 
@@ -74,11 +74,11 @@ public final class SharedCounter {
         // number.
         try (LockWaiters.Ticket ticket = LockWaiters.of(session).join("add " + path, 1)) {
             ticket.awaitTurn(TimeLimit.none(session));
-            boolean isLoop = contention.additionStarted(path);
+            boolean isLoop = bursts.writeStarted(path);
             try {
                 return addInTurn(number, isLoop);
             } finally {
-                contention.additionEnded(path);
+                bursts.writeEnded(path);
             }
         } catch (KeeperException e) {
             throw refused(e);
@@ -88,13 +88,13 @@ public final class SharedCounter {
     private long addInTurn(long number, boolean isLoop) throws KeeperException, InterruptedException {
         Conflict conflict = null;
         CounterVersions.Version known = versions.latest(path);
-        String receipt = isLoop && known != null && skipsRead(known) ? contention.takeReceipt(path) : null;
-        if (known != null && receipt != null) {
+        if (isLoop && known != null && skipsRead(known)) {
             // The receipt of the last addition proves that the znode has not been replaced or restored since.
             long startNanos = System.nanoTime();
-            BlockingRequests.Outcome outcome = write(known, known.value() + number, receipt);
-            if (outcome.failedOp() != 1) {
-                if (outcome.isOk(Code.BADVERSION)) {
+            Optional<BlockingRequests.Outcome> outcome =
+                    receipts.attemptAfterPrevious(update(known, known.value() + number));
+            if (outcome.isPresent()) {
+                if (outcome.get().isOk(Code.BADVERSION)) {
                     return added(known, number);
                 }
                 conflict = pauseAfterConflict(known, System.nanoTime() - startNanos);
@@ -105,7 +105,7 @@ public final class SharedCounter {
             CounterVersions.Version current = readVersion();
             long readNanos = System.nanoTime() - startNanos;
             if (current != null && conflict != null) {
-                contention.resumed(path, current.number() - conflict.version());
+                bursts.resumed(path, current.number() - conflict.version());
                 current = readAfterChange(current, conflict.attemptNanos());
             }
             if (current == null) {
@@ -132,7 +132,7 @@ public final class SharedCounter {
     }
 
     private Conflict pauseAfterConflict(CounterVersions.Version base, long attemptNanos) throws InterruptedException {
-        contention.pause(contention.conflict(path, attemptNanos));
+        bursts.pause(bursts.conflict(path, attemptNanos));
         return new Conflict(base.number(), attemptNanos);
     }
 
@@ -166,29 +166,7 @@ public final class SharedCounter {
 
     /** Returns false after a conflict. */
     private boolean write(CounterVersions.Version base, long value) throws KeeperException, InterruptedException {
-        String previous = contention.takeReceipt(path);
-        if (previous != null) {
-            BlockingRequests.Outcome outcome = write(base, value, previous);
-            if (outcome.failedOp() != 1) {
-                return outcome.isOk(Code.BADVERSION);
-            }
-        }
-        return attempt(List.of(update(base, value))).isOk(Code.BADVERSION);
-    }
-
-    /** Operation 1 deletes the {@code previous} receipt. It fails if the receipt is gone, or this client may not delete it. */
-    private BlockingRequests.Outcome write(CounterVersions.Version base, long value, String previous)
-            throws KeeperException, InterruptedException {
-        boolean mayRemain = true;
-        try {
-            BlockingRequests.Outcome outcome = attempt(List.of(update(base, value), Op.delete(previous, -1)));
-            mayRemain = outcome.code() != Code.OK && outcome.failedOp() != 1;
-            return outcome;
-        } finally {
-            if (mayRemain) {
-                contention.dispose(path, previous);
-            }
-        }
+        return receipts.applyInBurst(update(base, value), Code.BADVERSION);
     }
 
     private Op update(CounterVersions.Version base, long value) {
@@ -197,10 +175,6 @@ public final class SharedCounter {
 
     private CounterVersions.@Nullable Version readVersion() throws KeeperException, InterruptedException {
         return read().map(this::versionOf).orElse(null);
-    }
-
-    private BlockingRequests.Outcome attempt(List<Op> ops) throws KeeperException, InterruptedException {
-        return receipts.attempt(ops, receipt -> contention.dispose(path, receipt));
     }
 
     /** Advances a counter that has gone back to the value that this session knows, because its numbers are often used as unique IDs. */

@@ -4,6 +4,7 @@ import io.matriarch.candidate.internal.blocking.BlockingRequests;
 import io.matriarch.candidate.internal.blocking.LockWaiters;
 import io.matriarch.candidate.internal.blocking.Receipts;
 import io.matriarch.candidate.internal.blocking.TimeLimit;
+import io.matriarch.candidate.internal.blocking.WriteBursts;
 import io.matriarch.candidate.internal.session.ChangeSignal;
 import io.matriarch.candidate.internal.session.Session;
 import io.matriarch.candidate.internal.session.WatchScope;
@@ -44,6 +45,7 @@ public final class PersistentQueue {
     private final Session session;
     private final QueueLayout layout;
     private final BlockingRequests calls;
+    private final WriteBursts bursts;
     private final Receipts receipts;
     private final QueueBacklog backlog;
     private final LongSupplier clock;
@@ -62,11 +64,16 @@ public final class PersistentQueue {
 
     /** @param clock measures the age of a list of items, in nanoseconds */
     PersistentQueue(Session session, String path, LongSupplier clock) {
+        this(session, path, clock, WriteBursts.of(session));
+    }
+
+    PersistentQueue(Session session, String path, LongSupplier clock, WriteBursts bursts) {
+        this.bursts = bursts;
         this.session = session;
         this.clock = clock;
         this.layout = new QueueLayout(path);
         this.calls = new BlockingRequests(session);
-        this.receipts = new Receipts(session, layout.receipts());
+        this.receipts = new Receipts(session, layout.receipts(), () -> new byte[0], bursts);
         this.backlog = new QueueBacklog(session, layout);
     }
 
@@ -103,17 +110,22 @@ public final class PersistentQueue {
         int pathBytes = Limits.bytes(Limits.path(layout.items() + "/" + prefix));
         // The transaction that moves an item from the backlog names two paths.
         byte[] checked = Limits.content(content, pathBytes <= SHORT_PATH_BYTES ? pathBytes : 2 * pathBytes);
+        // That limit leaves no room for the path of the previous receipt.
+        boolean isSmall = checked.length < Limits.maxContentBytes(3 * pathBytes) / 2;
+        bursts.writeStarted(layout.receipts());
         try {
             boolean isAdded = false;
             while (!isAdded) {
                 String path = backlog.parentFor(calls, prefix) + "/" + prefix;
-                isAdded = create(Op.create(path, checked, session.acl(), CreateMode.PERSISTENT_SEQUENTIAL));
+                isAdded = create(Op.create(path, checked, session.acl(), CreateMode.PERSISTENT_SEQUENTIAL), isSmall);
             }
             hasSeenHead = true;
         } catch (KeeperException.NodeExistsException e) {
             throw new IllegalStateException("adding to the queue at " + layout.path() + ": " + exhausted(), e);
         } catch (KeeperException e) {
             throw refused(e);
+        } finally {
+            bursts.writeEnded(layout.receipts());
         }
     }
 
@@ -123,9 +135,9 @@ public final class PersistentQueue {
     }
 
     /** Returns false if the parent is missing. */
-    private boolean create(Op item) throws KeeperException, InterruptedException {
+    private boolean create(Op item, boolean isSmall) throws KeeperException, InterruptedException {
         try {
-            return receipts.apply(item, Code.NONODE);
+            return isSmall ? receipts.applyInBurst(item, Code.NONODE) : receipts.apply(item, Code.NONODE);
         } catch (KeeperException.NoAuthException e) {
             // A producer needs only the permission to create items.
             boolean isCreated = calls.multi(List.of(item)).isOk(Code.NONODE);

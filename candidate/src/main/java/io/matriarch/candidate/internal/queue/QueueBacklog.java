@@ -88,23 +88,31 @@ final class QueueBacklog {
     private String findParent(BlockingRequests calls, String prefix) throws KeeperException, InterruptedException {
         int capacity = Math.max(1, Math.min(CAPACITY, LIST_BYTES / Limits.bytes(prefix)));
         while (true) {
-            Stat backlog = calls.exists(layout.backlog());
+            // Both reads must follow the start of the call, or the item could overtake one that another producer has
+            // added.
+            Tail known = tail;
+            List<BlockingRequests.StatReply> replies =
+                    calls.exists(layout.backlog(), known == null ? layout.items() : bucket(known.bucket));
+            Stat backlog = replies.getFirst().get();
             if (backlog == null) {
-                Stat head = calls.exists(layout.items());
+                tail = null;
+                Stat head = known == null ? replies.getLast().get() : calls.exists(layout.items());
                 if (head != null && head.getNumChildren() < capacity) {
                     return layout.items();
                 }
                 calls.make(head == null ? layout.items() : bucket(0), new byte[0]);
                 continue;
             }
-            Tail known = tail;
-            if (known == null || known.pzxid != backlog.getPzxid()) {
+            Stat last;
+            if (known != null && known.pzxid == backlog.getPzxid()) {
+                last = replies.getLast().get();
+            } else {
                 List<String> buckets = buckets(calls.children(layout.backlog()));
                 known = new Tail(
                         backlog.getPzxid(), buckets.isEmpty() ? 0 : Long.parseLong(buckets.get(buckets.size() - 1)));
                 tail = known;
+                last = calls.exists(bucket(known.bucket));
             }
-            Stat last = calls.exists(bucket(known.bucket));
             if (last != null && last.getNumChildren() < capacity) {
                 return bucket(known.bucket);
             }

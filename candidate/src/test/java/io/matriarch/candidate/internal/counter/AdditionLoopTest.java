@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.matriarch.candidate.Internals;
 import io.matriarch.candidate.TwoSessions;
 import io.matriarch.candidate.internal.blocking.BlockingRequests;
+import io.matriarch.candidate.internal.blocking.WriteBursts;
 import io.matriarch.candidate.internal.session.Session;
 import io.matriarch.harness.proxy.ClientProxy;
 import io.matriarch.junit.VerifyTier;
@@ -27,7 +28,7 @@ class AdditionLoopTest extends TwoSessions {
     private static final Duration NEVER = Duration.ofDays(1);
 
     /** The additions after which a receipt is kept, and the next addition needs no read. */
-    private static final int START = Contention.MIN_LOOP_ADDITIONS + 1;
+    private static final int START = WriteBursts.MIN_LOOP_WRITES + 1;
 
     private final AtomicInteger reads = new AtomicInteger();
     private final AtomicInteger transactions = new AtomicInteger();
@@ -42,7 +43,7 @@ class AdditionLoopTest extends TwoSessions {
 
     private SharedCounter counter(Duration loopGap, int additions) throws InterruptedException {
         Session session = Internals.of(one);
-        SharedCounter counter = new SharedCounter(session, PATH, new Contention(session, NEVER, loopGap));
+        SharedCounter counter = new SharedCounter(session, PATH, new WriteBursts(session, NEVER, loopGap));
         add(counter, additions);
         return counter;
     }
@@ -89,7 +90,7 @@ class AdditionLoopTest extends TwoSessions {
 
     @Test
     void fewAdditionsInARow_keepNoReceipt() throws Exception {
-        counter(NEVER, Contention.MIN_LOOP_ADDITIONS);
+        counter(NEVER, WriteBursts.MIN_LOOP_WRITES);
         await().until(() -> rival().children(PATH).isEmpty());
     }
 
@@ -145,10 +146,10 @@ class AdditionLoopTest extends TwoSessions {
 
     @Test
     void closingTheSession_endsAPause() throws Exception {
-        Contention contention = new Contention(Internals.of(one), NEVER, NEVER);
-        contention.additionStarted(PATH);
+        WriteBursts bursts = new WriteBursts(Internals.of(one), NEVER, NEVER);
+        bursts.writeStarted(PATH);
         FutureTask<Boolean> pause = new FutureTask<>(() -> {
-            contention.pause(NEVER.toNanos());
+            bursts.pause(NEVER.toNanos());
             return true;
         });
         Thread thread = Thread.ofVirtual().start(pause);

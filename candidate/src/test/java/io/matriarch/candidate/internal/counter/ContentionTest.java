@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.matriarch.candidate.Internals;
 import io.matriarch.candidate.TwoSessions;
 import io.matriarch.candidate.internal.blocking.BlockingRequests;
+import io.matriarch.candidate.internal.blocking.WriteBursts;
 import io.matriarch.candidate.internal.session.Session;
 import io.matriarch.harness.proxy.ClientProxy;
 import io.matriarch.junit.VerifyTier;
@@ -39,7 +40,7 @@ class ContentionTest extends TwoSessions {
     /** Returns a counter at 11, whose first write has lost against a plain write such as Curator's. */
     private SharedCounter afterConflict(Duration idleAfter) throws Exception {
         Session session = Internals.of(one);
-        SharedCounter counter = new SharedCounter(session, PATH, new Contention(session, idleAfter, Duration.ZERO));
+        SharedCounter counter = new SharedCounter(session, PATH, new WriteBursts(session, idleAfter, Duration.ZERO));
         AtomicBoolean isFirst = new AtomicBoolean(true);
         proxy.intercept(request -> {
             if (request.operation() == ZooDefs.OpCode.multi && isFirst.getAndSet(false)) {

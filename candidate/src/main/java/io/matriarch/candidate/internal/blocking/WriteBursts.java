@@ -1,4 +1,4 @@
-package io.matriarch.candidate.internal.counter;
+package io.matriarch.candidate.internal.blocking;
 
 import io.matriarch.candidate.internal.session.Session;
 import io.matriarch.candidate.internal.session.SessionListener;
@@ -13,17 +13,17 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the bursts of a session's additions. After a conflict, and in a loop, each receipt is kept for the next addition, which deletes it
- * in its own transaction. Any other receipt is deleted at once. Thread-safe.
+ * Tracks the bursts of a session's writes, by the parent of their {@link Receipts}. After a conflict, and in a loop, each receipt is kept
+ * for the next write, which deletes it in its own transaction. Any other receipt is deleted at once. Thread-safe.
  */
-final class Contention implements SessionListener {
-    /** A few additions in a row are not a loop, and leave no receipt behind if the process then exits. */
-    static final int MIN_LOOP_ADDITIONS = 8;
+public final class WriteBursts implements SessionListener {
+    /** A few writes in a row are not a loop, and leave no receipt behind if the process then exits. */
+    public static final int MIN_LOOP_WRITES = 8;
 
-    /** A burst ends at most two of these intervals after its last addition. */
+    /** A burst ends at most two of these intervals after its last write. */
     private static final Duration IDLE_AFTER = Duration.ofMillis(100);
 
-    /** The longest time between two additions of a loop. An addition by another client hardly fits into it. */
+    /** The longest time between two writes of a loop. A write by another client hardly fits into it. */
     private static final Duration LOOP_GAP = Duration.ofNanos(200_000);
 
     private final Session session;
@@ -31,13 +31,13 @@ final class Contention implements SessionListener {
     private final long loopGapNanos;
     private final CountDownLatch closed = new CountDownLatch(1);
 
-    /** By the path of the counter. */
+    /** By the parent of the receipts. */
     private final Map<String, Burst> bursts = new HashMap<>();
 
     private boolean isFollowing;
     private boolean isClosing;
 
-    /** Additions to one counter in quick succession. */
+    /** Writes with one parent in quick succession. */
     private static final class Burst {
         final Backoff backoff = new Backoff();
 
@@ -46,91 +46,91 @@ final class Contention implements SessionListener {
 
         boolean keepsReceipts;
 
-        /** The additions that have ended since the last gap. */
-        long loopAdditions;
+        /** The writes that have ended since the last gap. */
+        long loopWrites;
 
         long endedNanos;
-        boolean isAdding;
+        int runningWrites;
 
-        /** Whether an addition has ended since the timer was set. */
+        /** Whether a write has ended since the timer was set. */
         boolean wasUsed;
 
-        /** No timer is set while an addition pauses, so that waiting costs no wakeups. */
+        /** No timer is set while a write pauses, so that waiting costs no wakeups. */
         boolean hasTimer;
     }
 
-    Contention(Session session, Duration idleAfter, Duration loopGap) {
+    public WriteBursts(Session session, Duration idleAfter, Duration loopGap) {
         this.session = session;
         this.idleNanos = idleAfter.toNanos();
         this.loopGapNanos = loopGap.toNanos();
     }
 
     /** The instance that belongs to {@code session}. */
-    static Contention of(Session session) {
-        return session.shared(Contention.class, () -> new Contention(session, IDLE_AFTER, LOOP_GAP));
+    public static WriteBursts of(Session session) {
+        return session.shared(WriteBursts.class, () -> new WriteBursts(session, IDLE_AFTER, LOOP_GAP));
     }
 
-    /** Returns whether the addition directly follows another. A session runs one addition at a time for each counter. */
-    synchronized boolean additionStarted(String counter) {
+    /** Returns whether the write directly follows another. The caller must call {@link #writeEnded}. */
+    public synchronized boolean writeStarted(String parent) {
         if (!isFollowing) {
             session.follow(this);
             isFollowing = true;
         }
         long nowNanos = System.nanoTime();
-        Burst burst = burst(counter);
-        burst.isAdding = true;
+        Burst burst = burst(parent);
+        burst.runningWrites++;
         burst.backoff.additionStarted(nowNanos);
         if (nowNanos - burst.endedNanos > loopGapNanos) {
-            burst.loopAdditions = 0;
+            burst.loopWrites = 0;
         }
-        burst.keepsReceipts |= burst.loopAdditions >= MIN_LOOP_ADDITIONS;
-        return burst.loopAdditions > 0;
+        burst.keepsReceipts |= burst.loopWrites >= MIN_LOOP_WRITES;
+        return burst.loopWrites > 0;
     }
 
-    synchronized void additionEnded(String counter) {
-        Burst burst = burst(counter);
-        burst.isAdding = false;
+    public synchronized void writeEnded(String parent) {
+        Burst burst = burst(parent);
+        burst.runningWrites = Math.max(0, burst.runningWrites - 1); // closing drops a running burst
         burst.wasUsed = true;
-        burst.loopAdditions++;
+        burst.loopWrites++;
         burst.endedNanos = System.nanoTime();
         burst.backoff.additionEnded(burst.endedNanos);
         if (!burst.hasTimer) {
-            setTimer(counter, burst);
+            setTimer(parent, burst);
         }
     }
 
-    /** Records a conflict of the running addition, and returns the nanoseconds for which it should {@link #pause}. */
-    synchronized long conflict(String counter, long attemptNanos) {
-        Burst burst = burst(counter);
+    /** Records a conflict of the running write, and returns the nanoseconds for which it should {@link #pause}. */
+    public synchronized long conflict(String parent, long attemptNanos) {
+        Burst burst = burst(parent);
         burst.keepsReceipts = true;
         return burst.backoff.nextNanos(System.nanoTime(), attemptNanos, ThreadLocalRandom.current());
     }
 
     /** Returns early if the session is closed. */
-    void pause(long nanos) throws InterruptedException {
+    public void pause(long nanos) throws InterruptedException {
         boolean _ = closed.await(nanos, TimeUnit.NANOSECONDS);
     }
 
-    /** Records how many writes others have made during the pause of the running addition. */
-    synchronized void resumed(String counter, int writes) {
-        burst(counter).backoff.resumed(writes);
+    /** Records how many writes others have made during the pause of the running write. */
+    public synchronized void resumed(String parent, int writes) {
+        burst(parent).backoff.resumed(writes);
     }
 
-    private Burst burst(String counter) {
-        return bursts.computeIfAbsent(counter, _ -> new Burst());
+    private Burst burst(String parent) {
+        return bursts.computeIfAbsent(parent, _ -> new Burst());
     }
 
     /** Returns a receipt that the caller must delete or {@linkplain #dispose dispose} of, or null. */
-    synchronized @Nullable String takeReceipt(String counter) {
-        Burst burst = bursts.get(counter);
+    synchronized @Nullable String takeReceipt(String parent) {
+        Burst burst = bursts.get(parent);
         return burst == null ? null : exchange(burst, null);
     }
 
     /** Deletes a receipt, now or later. The outcome of its transaction must be known. */
-    void dispose(String counter, String receipt) {
+    void dispose(String parent, String receipt) {
         String surplus;
         synchronized (this) {
-            Burst burst = bursts.get(counter);
+            Burst burst = bursts.get(parent);
             surplus = burst == null || !burst.keepsReceipts || isClosing ? receipt : exchange(burst, receipt);
         }
         delete(surplus);
@@ -142,23 +142,23 @@ final class Contention implements SessionListener {
         return previous;
     }
 
-    private void setTimer(String counter, Burst burst) {
+    private void setTimer(String parent, Burst burst) {
         burst.hasTimer = true;
         burst.wasUsed = false;
-        session.later(idleNanos, () -> delete(endIfIdle(counter, burst)));
+        session.later(idleNanos, () -> delete(endIfIdle(parent, burst)));
     }
 
     /** Returns the last receipt of a burst that has ended, or null. */
-    private synchronized @Nullable String endIfIdle(String counter, Burst burst) {
+    private synchronized @Nullable String endIfIdle(String parent, Burst burst) {
         burst.hasTimer = false;
-        if (burst.isAdding) {
+        if (burst.runningWrites > 0) {
             return null;
         }
         if (burst.wasUsed) {
-            setTimer(counter, burst);
+            setTimer(parent, burst);
             return null;
         }
-        return bursts.remove(counter, burst) ? burst.receipt : null;
+        return bursts.remove(parent, burst) ? burst.receipt : null;
     }
 
     /** The client sends these deletions before it closes the session. */

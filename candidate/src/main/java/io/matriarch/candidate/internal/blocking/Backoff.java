@@ -1,4 +1,4 @@
-package io.matriarch.candidate.internal.counter;
+package io.matriarch.candidate.internal.blocking;
 
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;

@@ -1,4 +1,4 @@
-package io.matriarch.candidate.internal.counter;
+package io.matriarch.candidate.internal.blocking;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
