@@ -45,6 +45,9 @@ final class JobHistory {
     private final String sincePath;
     private final String nextPath;
 
+    /** Whether the next write expects to create the position. A wrong guess costs one failed transaction. */
+    private volatile boolean isNextMissing;
+
     /**
      * @param runs with the reports merged in
      * @param writtenAt the time of the last write by the servers' clock
@@ -84,8 +87,13 @@ final class JobHistory {
     Origin open(Instant now) throws KeeperException, InterruptedException {
         boolean areRunsNew = calls.create(runsPath, new byte[0], CreateMode.PERSISTENT);
         boolean isSinceNew = calls.create(sincePath, bytes(now.toString()), CreateMode.PERSISTENT);
+        Optional<BlockingRequests.Znode> stored = calls.read(nextPath);
+        isNextMissing = stored.isEmpty();
+        if (areRunsNew && isSinceNew && stored.isEmpty()) {
+            return new Origin(now, null, SkippedRanges.parse(""), true, false);
+        }
         Optional<BlockingRequests.Znode> since = calls.read(sincePath);
-        String next = calls.read(nextPath).map(BlockingRequests.Znode::text).orElse("");
+        String next = stored.map(BlockingRequests.Znode::text).orElse("");
         JobPosition position = JobPosition.parse(next);
         Stat runs = calls.exists(runsPath);
         // A leader writes the runs when it starts, together with its position.
@@ -204,10 +212,13 @@ final class JobHistory {
 
     private BlockingRequests.Outcome commit(Op guard, Op setRuns, byte[] position)
             throws KeeperException, InterruptedException {
-        BlockingRequests.Outcome outcome = calls.multi(List.of(guard, setRuns, Op.setData(nextPath, position, -1)));
-        return outcome.failedAt(2, Code.NONODE)
-                ? calls.multi(
-                        List.of(guard, setRuns, Op.create(nextPath, position, session.acl(), CreateMode.PERSISTENT)))
+        List<Op> update = List.of(guard, setRuns, Op.setData(nextPath, position, -1));
+        List<Op> create = List.of(guard, setRuns, Op.create(nextPath, position, session.acl(), CreateMode.PERSISTENT));
+        boolean isCreating = isNextMissing;
+        isNextMissing = false;
+        BlockingRequests.Outcome outcome = calls.multi(isCreating ? create : update);
+        return outcome.failedAt(2, isCreating ? Code.NODEEXISTS : Code.NONODE)
+                ? calls.multi(isCreating ? update : create)
                 : outcome;
     }
 
