@@ -176,6 +176,24 @@ class LockRoundTripsTest extends TwoSessions {
     }
 
     @Test
+    void callerThatHasSeenAQueue_sendsItsConfirmationWithItsCreate() throws Exception {
+        assertThat(two.lock("/lock").tryAcquire(TIMEOUT)).isPresent();
+        FutureTask<HeldLock> first = new FutureTask<>(session.lock("/lock")::acquire);
+        new Thread(first).start();
+        await().until(() -> !watched.isEmpty());
+        first.cancel(true);
+        await().until(() -> sent.contains("delete /lock"));
+        sent.clear();
+
+        FutureTask<HeldLock> second = new FutureTask<>(session.lock("/lock")::acquire);
+        new Thread(second).start();
+
+        await().until(() -> sent.contains("list /lock"));
+        assertThat(sent).startsWith("create /lock", "check /lock", "list /lock");
+        second.cancel(true);
+    }
+
+    @Test
     void holder_noticesThatItsZnodeIsDeleted() throws Exception {
         HeldLock held = session.lock("/lock").acquire();
         String znode = "/lock/" + observer.getChildren("/lock", false).getFirst();

@@ -153,9 +153,8 @@ final class CampaignClient {
                                             stat == null ? 0 : stat.getCzxid()));
                         });
         AtomicBoolean isConfirmed = new AtomicBoolean();
-        if (pipelining.mayBeFree(queue.settings())) {
-            renewals.confirmInOrder(client, parent, () -> isConfirmed.set(true));
-        }
+        // Also if the lock is probably held. The handover after a short wait then needs no transaction.
+        renewals.confirmInOrder(client, parent, () -> isConfirmed.set(true));
         isWaiting = false;
         boolean isListSent = queue.lists()
                 .listLock(

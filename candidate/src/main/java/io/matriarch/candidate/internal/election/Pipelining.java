@@ -39,12 +39,6 @@ final class Pipelining {
                 && acl.stream().anyMatch(Pipelining::letsCreatorRead);
     }
 
-    /** False if the last list showed a queue. A confirmation would then probably be a wasted transaction. */
-    boolean mayBeFree(CampaignSettings settings) {
-        return !settings.blocks().equals(CampaignSettings.ALL)
-                || session.services().childLists().lastCount(settings.parent()) <= 1;
-    }
-
     private static boolean letsCreatorRead(ACL entry) {
         return (entry.getPerms() & ZooDefs.Perms.READ) != 0
                 && (entry.getId().equals(ZooDefs.Ids.ANYONE_ID_UNSAFE)
