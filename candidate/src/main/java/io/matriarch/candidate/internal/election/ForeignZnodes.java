@@ -41,11 +41,19 @@ record ForeignZnodes(ChildLists lists, CampaignSettings settings) implements Riv
 
     /** The path of the first permit in a result of {@link #list}. */
     static Optional<String> permitAmong(List<String> entries) {
-        return entries.stream().filter(SemaphorePermits::isPermit).findFirst();
+        for (String entry : entries) {
+            if (SemaphorePermits.isPermit(entry)) {
+                return Optional.of(entry);
+            }
+        }
+        return Optional.empty();
     }
 
     /** The contenders in a result of {@link #list}. */
     static Contenders contendersAmong(List<String> entries) {
+        if (permitAmong(entries).isEmpty()) {
+            return Contenders.of(entries);
+        }
         return Contenders.of(entries.stream()
                 .filter(entry -> !SemaphorePermits.isPermit(entry))
                 .toList());

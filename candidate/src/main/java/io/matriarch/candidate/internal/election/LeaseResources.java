@@ -71,6 +71,9 @@ public final class LeaseResources {
             entries = List.copyOf(open);
             open.clear();
         }
+        if (entries.isEmpty()) {
+            return CompletableFuture.completedFuture(null);
+        }
         closed = CompletableFuture.allOf(entries.stream()
                 .map(entry -> CompletableFuture.runAsync(entry, executor))
                 .toArray(CompletableFuture<?>[]::new));

@@ -58,7 +58,9 @@ final class QueuePosition {
     /** Acts on a new list: waits for a predecessor, yields to a higher priority, or starts to lead. */
     void take(Contenders contenders, String name, long now, long sessionId, int timeoutMillis) {
         String predecessor = contenders.before(name, settings.blocks());
-        String preferred = settings.goal() == CampaignGoal.LEAD ? contenders.preferredTo(settings.priority()) : null;
+        String preferred = predecessor == null && settings.goal() == CampaignGoal.LEAD
+                ? contenders.preferredTo(settings.priority())
+                : null;
         if (predecessor != null) {
             waitFor(pathOf(predecessor));
             if (settings.goal() == CampaignGoal.LEAD && predecessor.equals(contenders.first())) {

@@ -87,8 +87,9 @@ public final class ChildLists {
             ZooKeeper client, String path, @Nullable WatchScope scope, BiConsumer<Code, List<String>> then) {
         BiConsumer<Code, List<String>> listed =
                 (code, children) -> SemaphorePermits.find(this, client, path, scope, children, (outcome, permits) -> {
-                    List<String> all =
-                            Stream.concat(children.stream(), permits.stream()).toList();
+                    List<String> all = permits.isEmpty()
+                            ? children
+                            : Stream.concat(children.stream(), permits.stream()).toList();
                     ContenderFilter.before(client, path, then)
                             .accept(code == Code.OK ? outcome : code, outcome == Code.OK ? all : List.of());
                 });

@@ -1,6 +1,7 @@
 package io.matriarch.candidate.internal.session;
 
 import io.matriarch.candidate.internal.znode.ZnodeNaming;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
@@ -15,7 +16,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SemaphorePermits {
     /** kazoo's permits are ephemeral children of the semaphore's path. */
-    private static final Pattern KAZOO_PERMIT = Pattern.compile("[0-9a-f]{32}");
+    private static final Pattern KAZOO_PERMIT = Pattern.compile("[0-9a-f]+");
+
+    private static final int KAZOO_PERMIT_CHARS = 32;
 
     private static final String CURATOR_PERMITS = "leases";
 
@@ -23,7 +26,7 @@ public final class SemaphorePermits {
 
     /** Whether kazoo's semaphore gives its permits names like {@code name}. */
     public static boolean isKazooName(String name) {
-        return KAZOO_PERMIT.matcher(name).matches();
+        return name.length() == KAZOO_PERMIT_CHARS && KAZOO_PERMIT.matcher(name).matches();
     }
 
     /** Whether an entry of {@link ChildLists#listLock} is the path of a permit, and not the name of a child. */
@@ -39,8 +42,16 @@ public final class SemaphorePermits {
             @Nullable WatchScope scope,
             List<String> children,
             BiConsumer<Code, List<String>> then) {
-        List<String> suspects =
-                children.stream().filter(SemaphorePermits::isKazooName).toList();
+        List<String> suspects = new ArrayList<>();
+        for (String child : children) {
+            if (isKazooName(child)) {
+                suspects.add(child);
+            }
+        }
+        if (suspects.isEmpty() && !children.contains(CURATOR_PERMITS)) {
+            then.accept(Code.OK, List.of());
+            return;
+        }
         ContenderFilter.ephemerals(client, path, suspects, (code, kazoo) -> {
             if (code != Code.OK || !kazoo.isEmpty() || !children.contains(CURATOR_PERMITS)) {
                 then.accept(code, paths(path, kazoo.stream()));
