@@ -57,6 +57,11 @@ public final class UserThreads implements Executor {
         return threads.getActiveCount();
     }
 
+    /** The approximate number of tasks that have been handed to a thread. */
+    public long taskCount() {
+        return threads.getTaskCount();
+    }
+
     /** Lets idle threads end at once. Callbacks that are submitted later still run. */
     public void release() {
         threads.setKeepAliveTime(1, TimeUnit.MILLISECONDS);

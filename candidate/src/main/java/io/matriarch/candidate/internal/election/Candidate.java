@@ -52,7 +52,13 @@ public final class Candidate implements AutoCloseable {
 
     private final CampaignGoal goal;
     private final Problems.Slot problem;
-    private final CompletableFuture<Void> closed = new CompletableFuture<>();
+
+    /** Completes on the session's thread when the candidacy has ended. Never leaves this class. */
+    private final CompletableFuture<Void> finished = new CompletableFuture<>();
+
+    /** Follows {@link #finished} on a user thread. Null until a caller needs it. Guarded by {@code this}. */
+    private @Nullable CompletableFuture<Void> closed;
+
     private final CompletableFuture<String> refused = new CompletableFuture<>();
     /** Completes when the candidate first finds another one ahead of it. */
     private final CompletableFuture<Void> queued = new CompletableFuture<>();
@@ -67,7 +73,7 @@ public final class Candidate implements AutoCloseable {
     private final CampaignEffect.Handler effects = new Effects();
 
     /** The callers that wait for the next leadership. Used on the session's thread. */
-    private final LeadershipWaiters waiting;
+    private final LeadershipWaiters waiting = new LeadershipWaiters();
 
     /** Whether the session is being closed, which also ends this candidacy. */
     private boolean isSessionClosing;
@@ -91,6 +97,9 @@ public final class Candidate implements AutoCloseable {
 
     private @Nullable Handover handover;
 
+    /** The timer that sets a leader's watches. A short leadership cancels it, so that it does not wake the session's thread. */
+    private volatile @Nullable ScheduledFuture<?> watchTimer;
+
     Candidate(CandidateOptions options, Session session, @Nullable DedicatedSession dedicated) {
         this.session = session;
         this.dedicated = dedicated;
@@ -100,7 +109,6 @@ public final class Candidate implements AutoCloseable {
         work = new StoppingWork(this, session, listener, options, isSessionOwn);
         recorder = new LeaderRecorder(session);
         publisher = new ContentPublisher(session, options.content());
-        waiting = new LeadershipWaiters(session.userThreads());
         CampaignSettings settings = options.settings(session, isSessionOwn);
         goal = settings.goal();
         drain = options.drain();
@@ -126,19 +134,24 @@ public final class Candidate implements AutoCloseable {
 
     /** Returns a future that completes when this candidate leads, immediately if it already does. */
     public CompletableFuture<Leadership> nextLeadership() {
+        return LeadershipWaiters.relayed(nextLeadershipOnSession(), session.userThreads());
+    }
+
+    /** As {@link #nextLeadership}, but the session's thread completes the future. Its dependent actions must not block. */
+    public CompletableFuture<Leadership> nextLeadershipOnSession() {
         CompletableFuture<Leadership> next = new CompletableFuture<>();
         boolean isOpen = session.execute(() -> {
             Lease current = held;
             if (current != null && current.isCurrent()) {
-                waiting.grant(next, current);
+                next.complete(current);
             } else if (campaign.isFinished() || hasEnded) {
-                waiting.fail(next, CLOSED);
+                LeadershipWaiters.fail(next, CLOSED);
             } else {
                 waiting.add(next);
             }
         });
         if (!isOpen) {
-            waiting.fail(next, CLOSED);
+            LeadershipWaiters.fail(next, CLOSED);
         }
         return next;
     }
@@ -156,7 +169,7 @@ public final class Candidate implements AutoCloseable {
 
     /** Waits until this candidate leads. */
     public Optional<Leadership> awaitLeadership(Duration timeout) throws InterruptedException {
-        return LeadershipWaiters.await(nextLeadership(), timeout);
+        return LeadershipWaiters.await(nextLeadershipOnSession(), timeout);
     }
 
     public CompletableFuture<Void> whenSteppedDown() {
@@ -189,7 +202,7 @@ public final class Candidate implements AutoCloseable {
 
     /** Returns the reasons why this candidate cannot take part at the moment. */
     public List<Problem> problems() {
-        return closed.isDone() || session.isClosed()
+        return finished.isDone() || session.isClosed()
                 ? List.of()
                 : session.problems().affecting(List.of(problem, work.problem()));
     }
@@ -273,12 +286,12 @@ public final class Candidate implements AutoCloseable {
     /** Leaves the election: steps down, lets the listener finish, then takes the znode back. */
     @Override
     public void close() {
-        CompletableFuture<Void> ended = closeAsync();
+        leave();
         if (listener.isCurrent() || session.isThread() || Thread.currentThread().isInterrupted()) {
             return;
         }
         try {
-            ended.get(session.requestedTimeoutMillis(), TimeUnit.MILLISECONDS);
+            lastToComplete().get(session.requestedTimeoutMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (TimeoutException | ExecutionException e) {
@@ -287,22 +300,39 @@ public final class Candidate implements AutoCloseable {
     }
 
     /** Leaves the election without waiting. */
-    public CompletableFuture<Void> closeAsync() {
+    public void leave() {
         revoke(Lease.End.CLOSED);
         released.complete(null);
         if (!submit(new CampaignEvent.CloseRequested())) {
-            closed.complete(null); // the session is already closed
+            // The session is already closed.
+            finished.complete(null);
+            lastToComplete().complete(null);
+        }
+    }
+
+    /** As {@link #leave}. The result completes when the candidacy has ended. */
+    public CompletableFuture<Void> closeAsync() {
+        leave();
+        return closed();
+    }
+
+    private synchronized CompletableFuture<Void> closed() {
+        if (closed == null) {
+            closed = finished.isDone() ? finished.copy() : finished.thenRunAsync(() -> {}, session.userThreads());
         }
         return closed;
     }
 
+    private synchronized CompletableFuture<Void> lastToComplete() {
+        return closed == null ? finished : closed;
+    }
+
     /** Returns a future that completes when the candidacy has ended for any reason. */
     public CompletableFuture<Void> whenClosed() {
-        return closed.copy();
+        return closed().copy();
     }
 
     void start() {
-        session.follow(publisher);
         session.follow(sessionEvents);
     }
 
@@ -365,21 +395,16 @@ public final class Candidate implements AutoCloseable {
         hasEnded = true;
         client.close();
         session.keeper().leave(sessionEvents);
-        session.keeper().leave(publisher);
         waiting.fail(CLOSED);
         if (dedicated != null) {
             // A candidate that had no znode has not closed the client yet.
             dedicated.closeClient(() -> {
                 dedicated.shutdown();
-                reportClosed();
+                finished.complete(null);
             });
         } else {
-            reportClosed();
+            finished.complete(null);
         }
-    }
-
-    private void reportClosed() {
-        session.userThreads().execute(() -> closed.complete(null));
     }
 
     private void deliver(CandidacyEvent event) {
@@ -419,7 +444,7 @@ public final class Candidate implements AutoCloseable {
             handover = new Handover(session, lease, drain, this::handOver);
         }
         CompletableFuture<Void> _ =
-                inUse.thenRun(() -> session.later(LeaderWatch.PAUSE_NANOS, () -> setWatches(lease)));
+                inUse.thenRun(() -> watchTimer = session.after(LeaderWatch.PAUSE_NANOS, () -> setWatches(lease)));
     }
 
     private void setWatches(Lease lease) {
@@ -440,6 +465,11 @@ public final class Candidate implements AutoCloseable {
     }
 
     private void stopWatching() {
+        ScheduledFuture<?> pending = watchTimer;
+        if (pending != null) {
+            pending.cancel(false);
+        }
+        recorder.stop();
         if (watch != null) {
             watch.close();
             watch = null;
@@ -542,6 +572,7 @@ public final class Candidate implements AutoCloseable {
     private final class SessionEvents implements SessionListener {
         @Override
         public void connected(long sessionId, int millis) {
+            publisher.connected(sessionId, millis);
             String refusal = goal != CampaignGoal.MEMBERSHIP
                     ? session.services().dataLoss().refusal()
                     : null;
@@ -562,6 +593,7 @@ public final class Candidate implements AutoCloseable {
 
         @Override
         public void expired() {
+            publisher.expired();
             handle(new CampaignEvent.SessionExpired());
         }
 

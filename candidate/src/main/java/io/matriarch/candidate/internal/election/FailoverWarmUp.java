@@ -84,10 +84,11 @@ final class FailoverWarmUp {
     /** Exercises the notification of waiting callers. */
     private static boolean notifiesWaiter(Lease granted) {
         CompletableFuture<Leadership> next = new CompletableFuture<>();
-        LeadershipWaiters waiting = new LeadershipWaiters(Runnable::run);
+        LeadershipWaiters waiting = new LeadershipWaiters();
+        CompletableFuture<Leadership> relayed = LeadershipWaiters.relayed(next, Runnable::run);
         waiting.add(next);
         waiting.grant(granted);
-        return next.isDone();
+        return relayed.isDone();
     }
 
     private @Nullable CampaignEvent reply(CampaignEffect effect) {

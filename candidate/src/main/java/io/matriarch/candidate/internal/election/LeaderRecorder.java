@@ -7,6 +7,7 @@ import io.matriarch.candidate.internal.znode.ResultCodes;
 import io.matriarch.candidate.internal.znode.ZnodePaths;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Op;
@@ -28,6 +29,7 @@ final class LeaderRecorder {
 
     private long sinceMillis;
     private @Nullable Instant stuckSince;
+    private @Nullable ScheduledFuture<?> firstRead;
 
     LeaderRecorder(Session session) {
         this.session = session;
@@ -36,7 +38,14 @@ final class LeaderRecorder {
     void start(Lease lease) {
         latest = lease;
         sinceMillis = System.currentTimeMillis();
-        session.later(DELAY_NANOS, this::read);
+        firstRead = session.after(DELAY_NANOS, this::read);
+    }
+
+    /** Spares the session's thread a wakeup after a short leadership. {@link #setStuck} starts a read of its own. */
+    void stop() {
+        if (firstRead != null && stuckSince == null) {
+            firstRead.cancel(false);
+        }
     }
 
     void setStuck(boolean isStuck) {

@@ -13,16 +13,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * The futures that wait for a candidate to lead. They are completed on user threads, because their dependent actions may block. Used on the
- * session's thread, except for {@link #await}.
+ * The futures that wait for a candidate to lead. They are completed on the session's thread, so their dependent actions must not block.
+ * Used on that thread, except for the static methods.
  */
 final class LeadershipWaiters {
-    private final Executor threads;
     private final List<CompletableFuture<Leadership>> waiting = new ArrayList<>();
-
-    LeadershipWaiters(Executor threads) {
-        this.threads = threads;
-    }
 
     void add(CompletableFuture<Leadership> next) {
         waiting.removeIf(CompletableFuture::isDone); // timed out or cancelled
@@ -30,12 +25,8 @@ final class LeadershipWaiters {
     }
 
     void grant(Leadership leadership) {
-        waiting.forEach(next -> grant(next, leadership));
+        waiting.forEach(next -> next.complete(leadership));
         waiting.clear();
-    }
-
-    void grant(CompletableFuture<Leadership> next, Leadership leadership) {
-        threads.execute(() -> next.complete(leadership));
     }
 
     void fail(String why) {
@@ -43,8 +34,22 @@ final class LeadershipWaiters {
         waiting.clear();
     }
 
-    void fail(CompletableFuture<Leadership> next, String why) {
-        threads.execute(() -> next.completeExceptionally(new IllegalStateException(why)));
+    static void fail(CompletableFuture<Leadership> next, String why) {
+        next.completeExceptionally(new IllegalStateException(why));
+    }
+
+    /** Returns a future with the outcome of {@code next} that is completed on {@code threads}. Completing it earlier cancels the wait. */
+    static CompletableFuture<Leadership> relayed(CompletableFuture<Leadership> next, Executor threads) {
+        CompletableFuture<Leadership> relayed = new CompletableFuture<>();
+        CompletableFuture<Leadership> _ = next.whenComplete((leadership, failure) -> {
+            if (failure == null) {
+                threads.execute(() -> relayed.complete(leadership));
+            } else if (!next.isCancelled()) {
+                threads.execute(() -> relayed.completeExceptionally(failure));
+            }
+        });
+        CompletableFuture<Leadership> _ = relayed.whenComplete((_, _) -> next.cancel(false));
+        return relayed;
     }
 
     /** Returns empty after the timeout. Throws IllegalStateException if the future has failed. */

@@ -29,11 +29,7 @@ final class ListenerCalls {
         this.session = session;
         this.listener = options.listener();
         this.task = work == null ? null : new LeadingTask(work, candidate);
-        // Without user code nothing runs there that could block the session's thread.
-        this.executor = new SerialExecutor(
-                listener == null && work == null
-                        ? session::execute
-                        : session.userThreads().by(options.executor()));
+        this.executor = new SerialExecutor(session.userThreads().by(options.executor()));
     }
 
     /** Whether the calling thread is inside the listener or the task, and would wait for itself. */
@@ -43,8 +39,10 @@ final class ListenerCalls {
 
     /** Runs the action on the session's thread after all events so far, even if the listener's executor has been shut down. */
     void afterwardsOnSession(Runnable action) {
-        executor.execute(() -> session.execute(action));
-        if (listener != null || task != null) {
+        if (listener == null && task == null) {
+            session.execute(action);
+        } else {
+            executor.execute(() -> session.execute(action));
             session.later(Lease.graceNanos(session.requestedTimeoutMillis()), this::runIfStalled);
         }
     }

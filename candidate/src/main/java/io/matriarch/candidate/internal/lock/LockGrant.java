@@ -30,12 +30,7 @@ public final class LockGrant implements AutoCloseable {
     private volatile boolean isClosed;
 
     LockGrant(Candidate candidate, Leadership leadership, Executor userThreads) {
-        this(
-                new Holder(candidate.whenSteppedDown(), candidate::close, () -> {
-                    CompletableFuture<Void> _ = candidate.closeAsync();
-                }),
-                leadership,
-                userThreads);
+        this(new Holder(candidate.whenSteppedDown(), candidate::close, candidate::leave), leadership, userThreads);
     }
 
     LockGrant(Holder holder, Leadership leadership, Executor userThreads) {
@@ -89,6 +84,11 @@ public final class LockGrant implements AutoCloseable {
     public CompletableFuture<Void> whenReleased() {
         // Each caller's actions get their own thread, so that one that hangs delays no other.
         return released.isDone() ? released.copy() : released.thenRunAsync(() -> {}, userThreads);
+    }
+
+    /** Runs {@code action} when the lock is closed or lost, possibly on the session's thread. It must not block. */
+    void onReleased(Runnable action) {
+        CompletableFuture<Void> _ = released.thenRun(action);
     }
 
     /** Releases the lock. */

@@ -189,7 +189,7 @@ public final class Permits {
                     return false;
                 }
                 if (scope == null) {
-                    CompletableFuture<Void> _ = turn.whenReleased().thenRun(signal::wake);
+                    turn.onReleased(signal::wake);
                     scope = signal.scope();
                 }
             }

@@ -97,8 +97,8 @@ public final class QueuedLock {
 
     private static Optional<LockGrant> enterOnce(Candidate candidate, Session session, TimeLimit limit)
             throws InterruptedException {
-        CompletableFuture<Leadership> granted = candidate.nextLeadership();
-        CompletableFuture<Void> unused = candidate
+        CompletableFuture<Leadership> granted = candidate.nextLeadershipOnSession();
+        CompletableFuture<Void> _ = candidate
                 .whenRefused()
                 .thenAccept(why -> granted.completeExceptionally(new IllegalStateException(why)));
         boolean isHeld = false;
@@ -113,7 +113,7 @@ public final class QueuedLock {
             return Optional.empty();
         } finally {
             if (!isHeld) {
-                unused = candidate.closeAsync();
+                candidate.leave();
             }
         }
     }

@@ -3,7 +3,6 @@ package io.matriarch.candidate.internal.lock;
 import io.matriarch.candidate.internal.session.Session;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** The write locks that threads hold on one session. Lets a writer take the read lock, which would otherwise wait for the writer. */
@@ -21,7 +20,7 @@ final class WriteLocks {
     void add(String path, LockGrant lock) {
         Holder holder = new Holder(path, Thread.currentThread());
         held.put(holder, lock);
-        CompletableFuture<Void> _ = lock.whenReleased().thenRun(() -> held.remove(holder, lock));
+        lock.onReleased(() -> held.remove(holder, lock));
     }
 
     /** A read lock on the znode of the calling thread's write lock; empty if it holds none. */
