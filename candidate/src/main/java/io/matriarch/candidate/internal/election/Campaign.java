@@ -38,6 +38,9 @@ final class Campaign {
     /** The time that a candidate stays out of the election when it cannot lead. */
     private static final long REST_MILLIS = 10_000;
 
+    /** A lock that waits less than this does not watch its own znode. If that is deleted, the list at its turn shows it. */
+    private static final long BRIEF_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
     private enum Intent {
         /** Take part, and lead when first in the queue. */
         PARTICIPATE,
@@ -130,7 +133,8 @@ final class Campaign {
         if (isFinished) {
             return Deadline.NEVER;
         }
-        return Deadline.earlier(Deadline.earlier(retryAtNanos, restUntilNanos), tenure.deadlineNanos(isConnected));
+        long next = Deadline.earlier(Deadline.earlier(retryAtNanos, restUntilNanos), tenure.deadlineNanos(isConnected));
+        return isConnected ? Deadline.earlier(next, position.readOwnAtNanos()) : next;
     }
 
     /** Whether the candidacy has ended. All later events are ignored. */
@@ -325,7 +329,7 @@ final class Campaign {
                     predecessorMismatch().ifPresent(Campaign.this::warnOfMismatch);
                     outbox.notifyListener(new CandidacyEvent.Waiting(own.path(), position.watched()));
                     if (!tenure.hasRead(own.path())) {
-                        outbox.request(generation -> new CampaignEffect.ReadOwnNode(generation, own.path()));
+                        readOwnWhileWaiting();
                     }
                 }
                 // The predecessor left after the list was read.
@@ -413,6 +417,8 @@ final class Campaign {
                 if (settings.isPreemptible() && tenure.lease() != null) {
                     list(false);
                 }
+            } else if (isConnected && Deadline.isDue(position.readOwnAtNanos(), now)) {
+                position.readOwn(own.path());
             }
         }
 
@@ -512,6 +518,16 @@ final class Campaign {
             position.take(contenders, name, now, sessionId, timeoutMillis);
         } else {
             yieldToRival(ForeignZnodes.describe(settings, rival));
+        }
+    }
+
+    /** A lock that can be granted on its create needs this read only for the watch. */
+    private void readOwnWhileWaiting() {
+        long dueNanos = createSentNanos + BRIEF_WAIT_NANOS;
+        if (tenure.isCreationRecent(now, timeoutMillis) && !Deadline.isDue(dueNanos, now)) {
+            position.readOwnAt(dueNanos);
+        } else {
+            position.readOwn(own.path());
         }
     }
 

@@ -1,6 +1,7 @@
 package io.matriarch.candidate.internal.election;
 
 import io.matriarch.candidate.EndReason;
+import io.matriarch.candidate.internal.concurrent.Deadline;
 import io.matriarch.candidate.internal.znode.Contenders;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,9 @@ final class QueuePosition {
 
     /** Whether the read that watches {@link #watchedPath} waits for {@link CampaignEvent.WatchRequested}. */
     private boolean isWatchPutOff;
+
+    /** When a waiting lock reads and watches its own znode. NEVER while another request is in flight, which the read would supersede. */
+    private long readOwnAtNanos = Deadline.NEVER;
 
     QueuePosition(CampaignSettings settings, Outbox outbox, Tenure tenure) {
         this.settings = settings;
@@ -44,6 +48,22 @@ final class QueuePosition {
     void leave() {
         watchedPath = null;
         isWatchPutOff = false;
+        readOwnAtNanos = Deadline.NEVER;
+    }
+
+    long readOwnAtNanos() {
+        return readOwnAtNanos;
+    }
+
+    /** Puts off {@link #readOwn}. Leaving the position cancels it. */
+    void readOwnAt(long nanos) {
+        readOwnAtNanos = nanos;
+    }
+
+    /** Reads and watches the znode of a waiting candidate. */
+    void readOwn(String path) {
+        readOwnAtNanos = Deadline.NEVER;
+        outbox.request(generation -> new CampaignEffect.ReadOwnNode(generation, path));
     }
 
     /** Sets the watch that a lock has put off. */

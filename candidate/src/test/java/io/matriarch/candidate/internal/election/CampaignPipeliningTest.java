@@ -2,6 +2,7 @@ package io.matriarch.candidate.internal.election;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.candidate.internal.concurrent.Deadline;
 import io.matriarch.candidate.internal.znode.ZnodeNaming;
 import java.util.List;
 import java.util.Objects;
@@ -15,6 +16,7 @@ class CampaignPipeliningTest extends CampaignSteps {
     private static final String NAME = PREFIX + "0000000007";
     private static final String HOLDER = "_c_x-write-lock-0000000006";
     private static final String PATH = "/race/" + NAME;
+    private static final long BRIEF_WAIT_MILLIS = 100;
 
     private final Campaign lock = campaign(new CampaignSettings(
             "/race", ZnodeNaming.MUTEX, 0, false, CampaignGoal.LEAD_ONCE, false, CampaignSettings.ALL, "", null, true));
@@ -114,13 +116,57 @@ class CampaignPipeliningTest extends CampaignSteps {
         assertThat(lock.lease()).isNull();
     }
 
-    /** Waits behind another znode, and returns the effects of its deletion after {@code millis}. */
-    private List<CampaignEffect> waitFor(long millis) {
+    private List<CampaignEffect> queue() {
         create();
         confirmedList(HOLDER, NAME);
-        step(lock, new CampaignEvent.PredecessorRead(generation, Code.OK));
+        return step(lock, new CampaignEvent.PredecessorRead(generation, Code.OK));
+    }
+
+    @Test
+    void briefWaiter_neverReadsItsZnode_andWatchesItAsAHolder() {
+        assertThat(queue()).hasOnlyElementsOfType(CampaignEffect.Notify.class);
+        pass(BRIEF_WAIT_MILLIS - 1);
+        assertThat(step(lock, new CampaignEvent.NodeChanged("/race/" + HOLDER)))
+                .containsExactly(new CampaignEffect.ListCandidates(generation, false));
+        pass(1);
+        assertThat(step(lock, new CampaignEvent.TimePassed()))
+                .as("a read would supersede the list")
+                .isEmpty();
+        assertThat(list(NAME)).hasOnlyElementsOfType(CampaignEffect.Notify.class);
+        assertThat(Objects.requireNonNull(lock.lease()).fencingToken()).isEqualTo(TOKEN);
+        assertThat(step(lock, new CampaignEvent.WatchRequested()))
+                .containsExactly(new CampaignEffect.ReadOwnNode(generation, PATH));
+    }
+
+    @Test
+    void waiterWhoseZnodeIsDeletedBeforeItsWatch_rejoins() {
+        long dueNanos = nowNanos + TimeUnit.MILLISECONDS.toNanos(BRIEF_WAIT_MILLIS);
+        queue();
+        assertThat(lock.deadlineNanos()).isEqualTo(dueNanos);
+        nowNanos = dueNanos;
+        assertThat(step(lock, new CampaignEvent.TimePassed()))
+                .containsExactly(new CampaignEffect.ReadOwnNode(generation, PATH));
+        assertThat(lock.deadlineNanos()).isEqualTo(Deadline.NEVER);
+        step(lock, new CampaignEvent.OwnNodeRead(generation, Code.NONODE, 0, 0));
+        assertThat(list(HOLDER)).containsExactly(new CampaignEffect.CreateAndList(generation, "/race/" + PREFIX));
+    }
+
+    @Test
+    void briefWaiterThatReconnects_readsAndConfirmsItsZnode() {
+        queue();
+        step(lock, new CampaignEvent.Disconnected());
+        assertThat(lock.deadlineNanos()).isEqualTo(Deadline.NEVER);
+        connect();
+        assertConfirmsFirst(list(NAME));
+    }
+
+    /** Waits behind another znode, and returns the effects of its deletion after {@code millis}. */
+    private List<CampaignEffect> waitFor(long millis) {
+        queue();
+        pass(BRIEF_WAIT_MILLIS);
+        step(lock, new CampaignEvent.TimePassed());
         step(lock, new CampaignEvent.OwnNodeRead(generation, Code.OK, SESSION, TOKEN));
-        pass(millis);
+        pass(millis - BRIEF_WAIT_MILLIS);
         return step(lock, new CampaignEvent.NodeChanged("/race/" + HOLDER));
     }
 
@@ -154,7 +200,7 @@ class CampaignPipeliningTest extends CampaignSteps {
 
     @Test
     void createBeforeAReconnect_grantsNothingAfterAWait() {
-        waitFor(1);
+        waitFor(BRIEF_WAIT_MILLIS);
         step(lock, new CampaignEvent.Disconnected());
         connect();
         assertThat(list(NAME)).containsExactly(new CampaignEffect.Confirm(confirmation, PATH));
