@@ -15,8 +15,8 @@ import org.apache.zookeeper.Op;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A number in one znode. Each addition is a versioned write with a {@linkplain Receipts receipt}, and {@linkplain WriteBursts#conflict pauses}
- * after a conflict. Thread-safe.
+ * A number in one znode. Each addition is a versioned write with a {@linkplain Receipts receipt}, and
+ * {@linkplain WriteBursts#conflict pauses} after a conflict. Thread-safe.
  */
 public final class SharedCounter {
     /** Limits the reads of {@link #readAfterChange} where an fsync takes much longer than a round trip. */
