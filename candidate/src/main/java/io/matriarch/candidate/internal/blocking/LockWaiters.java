@@ -63,7 +63,7 @@ public final class LockWaiters {
     }
 
     private static boolean isBlocked(WaitQueue queue) {
-        return !queue.admitted.isEmpty() && queue.admitted.stream().anyMatch(ticket -> ticket.isQueued);
+        return queue.admitted.stream().anyMatch(ticket -> ticket.isQueued);
     }
 
     private static boolean hasRoom(WaitQueue queue, Ticket next) {
@@ -102,7 +102,7 @@ public final class LockWaiters {
 
         /** Waits until the caller may create its znode. While the lock may be free, the wait counts as one for the servers. */
         public boolean awaitTurn(TimeLimit limit) throws InterruptedException {
-            return turn.isDone() || (limit.awaitReply(CompletableFuture.anyOf(turn, blocked)) && limit.await(turn));
+            return limit.awaitReply(CompletableFuture.anyOf(turn, blocked)) && limit.await(turn);
         }
 
         /** Records that this caller's znode waits behind another. */

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -33,7 +34,6 @@ public final class Receipts {
     private final Session session;
     private final BlockingRequests calls;
     private final WriteBursts bursts;
-    private final UniqueIds ids;
     private final String parent;
     private final Supplier<byte[]> parentContent;
 
@@ -47,7 +47,6 @@ public final class Receipts {
         this.parentContent = parentContent;
         this.session = session;
         this.calls = new BlockingRequests(session);
-        this.ids = UniqueIds.of(session);
         this.parent = parent;
     }
 
@@ -102,7 +101,7 @@ public final class Receipts {
         if (ThreadLocalRandom.current().nextInt(SWEEP_ODDS) == 0) {
             sweep(Instant.now());
         }
-        String receipt = parent + "/" + PREFIX + ids.next();
+        String receipt = parent + "/" + PREFIX + UUID.randomUUID();
         List<Op> all = new ArrayList<>();
         all.add(Op.create(receipt, new byte[0], session.acl(), CreateMode.PERSISTENT));
         all.addAll(ops);
