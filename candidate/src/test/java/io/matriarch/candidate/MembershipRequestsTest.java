@@ -85,18 +85,20 @@ class MembershipRequestsTest extends TwoSessions {
     }
 
     @Test
-    void barrierParty_readsEachOtherPartyOnce_andWatchesOneWhenItLeaves() throws Exception {
+    void barrierParty_readsEachOtherPartyOnce() throws Exception {
         List<Op> deletes = createMembers(20);
         Barrier barrier = one.barrier(PATH, deletes.size() + 1);
         assertThat(barrier.enter(TIMEOUT)).isTrue();
 
         FutureTask<Boolean> leaving = new FutureTask<>(() -> barrier.leave(TIMEOUT));
         Thread.ofPlatform().daemon().start(leaving);
-        await().until(() -> server.watchedPaths(PATH).stream().anyMatch(path -> path.contains(OTHER)));
+        await().until(() -> operationsOn(PATH).stream()
+                .dropWhile(operation -> operation != OpCode.delete)
+                .anyMatch(operation -> operation == OpCode.getChildren));
         other.multi(deletes);
 
         assertThat(leaving.get()).isTrue();
-        assertThat(operationsOn(OTHER)).hasSize(deletes.size() + 1).containsOnly(OpCode.getData);
+        assertThat(operationsOn(OTHER)).hasSameSizeAs(deletes).containsOnly(OpCode.getData);
     }
 
     @Test

@@ -17,10 +17,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
@@ -29,8 +27,6 @@ import org.jspecify.annotations.Nullable;
 /** Tracks the members under a path. Its state belongs to the session's thread. */
 public final class MemberCache implements AutoCloseable, SessionListener {
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
-    /** The delay of a list that is not urgent. All changes during it share that list. */
-    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     private final Session session;
     private final String path;
@@ -58,13 +54,6 @@ public final class MemberCache implements AutoCloseable, SessionListener {
     /** The position of the member that the last recheck read. */
     private int rechecked;
 
-    /** Null while the list itself is watched; see {@link #startUntilGone}. */
-    private @Nullable Predicate<Member> isAwaited;
-    /** The path of the awaited member that is watched instead of the list. */
-    private String watchedMember = "";
-    /** Whether the watch on that member, or on the {@linkplain View#urgentChild urgent child}, is set or requested. */
-    private boolean isChildWatched;
-
     private volatile boolean isClosed;
 
     /** Receives the state of the group on the session's thread. */
@@ -74,11 +63,6 @@ public final class MemberCache implements AutoCloseable, SessionListener {
 
         /** Reports an error that a retry alone cannot fix, or that the session is closed. */
         default void refused(String why) {}
-
-        /** Returns the name of a child whose creation is the only urgent change, or null if all are urgent. For immutable members only. */
-        default @Nullable String urgentChild() {
-            return null;
-        }
     }
 
     public MemberCache(Session session, String path, View listener) {
@@ -115,15 +99,6 @@ public final class MemberCache implements AutoCloseable, SessionListener {
 
     public void start() {
         session.follow(this);
-    }
-
-    /**
-     * Starts a cache of immutable members for a view that waits until no member matches. It watches one matching member at a time, and
-     * lists again when that one is gone. Other changes may therefore be reported late.
-     */
-    public void startUntilGone(Predicate<Member> matches) {
-        isAwaited = matches;
-        start();
     }
 
     public boolean isClosed() {
@@ -171,7 +146,6 @@ public final class MemberCache implements AutoCloseable, SessionListener {
 
     /** The next list reads these members again. */
     private void forgetReads() {
-        isChildWatched = false;
         readGeneration++;
         reads.reset();
         known.keySet().removeAll(reading);
@@ -200,43 +174,11 @@ public final class MemberCache implements AutoCloseable, SessionListener {
         }
         String name = ZnodePaths.nameOf(changed);
         if (changed.equals(path)) {
-            childrenChanged();
-        } else if (!watchesContent) {
-            isChildWatched = false;
             list();
         } else if (names.contains(name)) {
             reading.add(name);
             reads.add(name);
         }
-    }
-
-    private void childrenChanged() {
-        String urgent = listener.urgentChild();
-        ZooKeeper client = session.keeper().present();
-        if (urgent == null || client == null) {
-            list();
-            return;
-        }
-        listAfter(PAUSE_NANOS);
-        if (!isChildWatched) {
-            isChildWatched = true;
-            String child = path + "/" + urgent;
-            watches.exists(client, child, code -> {
-                if (code != Code.NONODE) {
-                    session.keeper().runFor(client, () -> changed(child));
-                }
-            });
-        }
-    }
-
-    /** Does nothing if another list is requested in the meantime. */
-    private void listAfter(long nanos) {
-        int requestGeneration = generation;
-        session.later(nanos, () -> {
-            if (requestGeneration == generation && !isClosed) {
-                list();
-            }
-        });
     }
 
     private void list() {
@@ -250,7 +192,7 @@ public final class MemberCache implements AutoCloseable, SessionListener {
                 .list(
                         client,
                         path,
-                        isAwaited == null ? watches : null,
+                        watches,
                         (code, children) -> session.keeper()
                                 .runFor(client, () -> listed(client, requestGeneration, code, children)));
     }
@@ -314,8 +256,12 @@ public final class MemberCache implements AutoCloseable, SessionListener {
                 listener.refused(why);
             }
         }
-        generation++;
-        listAfter(RETRY_NANOS);
+        int requestGeneration = ++generation;
+        session.later(RETRY_NANOS, () -> {
+            if (requestGeneration == generation && !isClosed) {
+                list();
+            }
+        });
     }
 
     private void take(List<String> all) {
@@ -399,44 +345,5 @@ public final class MemberCache implements AutoCloseable, SessionListener {
             reportedOthers = others;
             listener.changed(reportedMembers, reportedOthers);
         }
-        if (isAwaited != null) {
-            watchOneOf(members.stream().filter(isAwaited).map(Member::path).toList());
-        }
-    }
-
-    /** A random choice needs about ln(n) lists for n members, in whichever order they leave. */
-    private void watchOneOf(List<String> awaited) {
-        ZooKeeper client = session.keeper().present();
-        if (awaited.isEmpty() || client == null || isClosed) {
-            return;
-        }
-        if (!awaited.contains(watchedMember)) {
-            watches.release(watchedMember);
-            watchedMember = awaited.get(ThreadLocalRandom.current().nextInt(awaited.size()));
-        } else if (isChildWatched) {
-            return;
-        }
-        isChildWatched = true;
-        String member = watchedMember;
-        watches.getData(client, member, (code, _, _) -> {
-            if (code != Code.OK) {
-                session.keeper().runFor(client, () -> notWatched(member, code));
-            }
-        });
-    }
-
-    private void notWatched(String member, Code code) {
-        if (!member.equals(watchedMember) || isClosed) {
-            return;
-        }
-        isChildWatched = false;
-        if (ResultCodes.isLoss(code)) {
-            failed(code, "reading " + watchedMember);
-            return;
-        }
-        if (code != Code.NONODE) {
-            isAwaited = null; // a watch on the list needs no permission on the member
-        }
-        list();
     }
 }

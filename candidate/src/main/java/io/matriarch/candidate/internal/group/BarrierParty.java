@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -66,12 +65,11 @@ public final class BarrierParty implements AutoCloseable {
         if (!limit.awaitReply(undone)) {
             return false; // a former znode of this party could open the barrier
         }
-        UUID id = PartyIds.next();
-        Candidate joined = new GroupMembership(session, path).joinAs(id);
+        Candidate joined = new GroupMembership(session, path).joinAs(PartyIds.next());
         membership = joined;
         boolean isComplete = false;
         try {
-            isComplete = awaitAll(new Entering(joined, id), Duration.ofNanos(limit.remainingNanos()));
+            isComplete = await(new Entering(joined), Duration.ofNanos(limit.remainingNanos()));
             if (!isComplete) {
                 close();
             }
@@ -113,21 +111,38 @@ public final class BarrierParty implements AutoCloseable {
             }
         };
         undone = joined.closeAsync().thenCompose(closed -> {
-            MemberCache watch = cacheFor(erasing);
+            MemberCache watch = MemberCache.ofImmutable(session, path, erasing, seen, PartyIds::memberAt);
             watch.start();
             return erasing.reached.whenComplete((erased, failure) -> watch.close());
         });
     }
 
     private boolean awaitOthers(Duration timeout) throws InterruptedException {
-        Leaving leaving = new Leaving(isOfRound);
-        try (MemberCache watch = cacheFor(leaving)) {
-            watch.startUntilGone(leaving.isAwaited);
-            // The deletion of the marker has a timeout of its own.
-            return leaving.await(timeout) || (leaving.haveAllLeft && leaving.await(timeout));
-        } finally {
-            leaving.reached.cancel(false); // ends the retries of change()
+        Predicate<Member> isAwaited = isOfRound;
+        // Fast parties may already have entered the next round.
+        Waiting waiting = new Waiting() {
+            @Override
+            void check(List<Member> members, List<String> others) {
+                if (members.stream().noneMatch(isAwaited)) {
+                    reached.complete(null);
+                }
+            }
+        };
+        if (!await(waiting, timeout)) {
+            return false;
         }
+        // Every party deletes the marker before it enters again, so the next round's marker cannot exist yet.
+        Waiting erasing = new Waiting() {
+            @Override
+            void check(List<Member> members, List<String> others) {
+                if (others.contains(MARK)) {
+                    erase(this);
+                } else {
+                    reached.complete(null);
+                }
+            }
+        };
+        return await(erasing, timeout);
     }
 
     /** Leaves the barrier without waiting for the other parties. */
@@ -140,17 +155,19 @@ public final class BarrierParty implements AutoCloseable {
         }
     }
 
-    private boolean awaitAll(Entering entering, Duration timeout) throws InterruptedException {
-        try (MemberCache watch = cacheFor(entering)) {
+    private boolean await(Waiting condition, Duration timeout) throws InterruptedException {
+        try (MemberCache watch = MemberCache.ofImmutable(session, path, condition, seen, PartyIds::memberAt)) {
             watch.start();
-            return entering.await(timeout);
+            condition.reached.get(Deadline.nanos(timeout), TimeUnit.NANOSECONDS);
+            return true;
+        } catch (TimeoutException e) {
+            return false;
+        } catch (ExecutionException e) {
+            throw new IllegalStateException(
+                    e.getCause() == null ? "" : e.getCause().getMessage(), e);
         } finally {
-            entering.reached.cancel(false); // ends the retries of change()
+            condition.reached.cancel(false); // ends the retries of change()
         }
-    }
-
-    private MemberCache cacheFor(Waiting condition) {
-        return MemberCache.ofImmutable(session, path, condition, seen, PartyIds::memberAt);
     }
 
     /** A condition on the barrier's children that a caller waits for. */
@@ -158,18 +175,6 @@ public final class BarrierParty implements AutoCloseable {
         final CompletableFuture<Void> reached = new CompletableFuture<>();
 
         abstract void check(List<Member> members, List<String> others);
-
-        final boolean await(Duration timeout) throws InterruptedException {
-            try {
-                reached.get(Deadline.nanos(timeout), TimeUnit.NANOSECONDS);
-                return true;
-            } catch (TimeoutException e) {
-                return false;
-            } catch (ExecutionException e) {
-                throw new IllegalStateException(
-                        e.getCause() == null ? "" : e.getCause().getMessage(), e);
-            }
-        }
 
         @Override
         public final void changed(List<Member> members, List<String> others) {
@@ -184,26 +189,12 @@ public final class BarrierParty implements AutoCloseable {
     }
 
     private final class Entering extends Waiting {
-        private final String id;
-
-        /** Whether the last report had this party, and lacked several others. */
-        private boolean isEarly;
-
-        Entering(Candidate joined, UUID id) {
-            this.id = id.toString();
+        Entering(Candidate joined) {
             CompletableFuture<Void> _ = joined.whenRefused().thenAccept(this::refused);
-        }
-
-        /** The last party to arrive sees all others and creates the marker. An early party counts them only in case that one fails. */
-        @Override
-        public @Nullable String urgentChild() {
-            return isEarly ? MARK : null;
         }
 
         @Override
         void check(List<Member> members, List<String> others) {
-            isEarly = members.size() < parties - 1
-                    && members.stream().map(BarrierParty::partyOf).anyMatch(id::equals);
             if (others.contains(MARK)) {
                 open(members);
             } else if (members.size() >= parties) {
@@ -216,31 +207,6 @@ public final class BarrierParty implements AutoCloseable {
             if (!reached.isDone()) {
                 Set<String> round = members.stream().map(BarrierParty::partyOf).collect(Collectors.toSet());
                 isOfRound = member -> round.contains(partyOf(member));
-                reached.complete(null);
-            }
-        }
-    }
-
-    private final class Leaving extends Waiting {
-        /** Excludes fast parties that have already entered the next round. */
-        final Predicate<Member> isAwaited;
-
-        volatile boolean haveAllLeft;
-
-        Leaving(Predicate<Member> isAwaited) {
-            this.isAwaited = isAwaited;
-        }
-
-        @Override
-        void check(List<Member> members, List<String> others) {
-            if (!haveAllLeft && members.stream().anyMatch(isAwaited)) {
-                return;
-            }
-            haveAllLeft = true;
-            // Every party deletes the marker before it enters again, so the next round's marker cannot exist yet.
-            if (others.contains(MARK)) {
-                erase(this);
-            } else {
                 reached.complete(null);
             }
         }
@@ -269,11 +235,9 @@ public final class BarrierParty implements AutoCloseable {
         change(
                 party,
                 "deleting",
-                () -> party.reached.complete(null),
-                (client, reply) -> Requests.on(client).delete(path + "/" + MARK, -1, (number, _, _) -> {
-                    Code code = ResultCodes.codeOf(number);
-                    reply.accept(code == Code.NONODE ? Code.OK : code);
-                }));
+                () -> {},
+                (client, reply) -> Requests.on(client)
+                        .delete(path + "/" + MARK, -1, (code, p, context) -> reply.accept(ResultCodes.codeOf(code))));
     }
 
     /** Creates or deletes the marker, on the session's thread. Retries until the outcome is known. Runs {@code then} on success. */
