@@ -71,9 +71,9 @@ public final class ScalingCommand implements Callable<Integer> {
     @Option(
             names = "--time-limit",
             paramLabel = "TIME",
-            defaultValue = "30s",
+            defaultValue = "60s",
             converter = TimeSpan.OrSeconds.class,
-            description = "Stop a client after this time at one size (default 30s).")
+            description = "Stop a client after this time at one size (default 60s).")
     private long timeLimitMillis;
 
     /** Creates the command; picocli sets the options. */

@@ -35,9 +35,11 @@ record TreeRow(String name, int usualSize, Optional<String> peer, Input input, S
                     ZK_CLI,
                     "shell deleteall /tree",
                     (run, tree, client) -> tree.size() - tree.count(client)),
-            onTree(
+            new TreeRow(
                     "setAcl-R",
+                    ZNODES / 10, // each znode takes a write of its own
                     ZK_CLI,
+                    Input.TREE,
                     "shell setAcl -R /tree world:anyone:ra",
                     (run, tree, client) -> tree.countWith(Perms.READ | Perms.ADMIN, client)),
             onTree(
