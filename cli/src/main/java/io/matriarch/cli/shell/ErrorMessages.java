@@ -55,6 +55,8 @@ final class ErrorMessages {
         }
         if (deleted > 0) {
             text += ". Znodes deleted so far: at least " + deleted + "; run deleteall again to continue";
+        } else if (deletion.hasLostMulti()) {
+            text += ". Some znodes may have been deleted; run deleteall again to continue";
         }
         if (deletion.hasLostMulti()) {
             text += ". If this happens again, the server's jute.maxbuffer may be too low for a multi;"

@@ -305,7 +305,8 @@ class TreeWalkTest {
                 proxy.dropRequest(OpCode.MULTI);
                 assertThatThrownBy(() -> SubtreeCommands.DeleteAll.drain(cut, screen, "/k", 1000))
                         .isInstanceOfSatisfying(
-                                ShellException.class, e -> assertThat(e.text()).contains("jute.maxbuffer", "-b 1"));
+                                ShellException.class,
+                                e -> assertThat(e.text()).contains("run deleteall again", "jute.maxbuffer", "-b 1"));
             } finally {
                 cut.close();
             }
