@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +38,7 @@ public final class WriteBursts implements SessionListener {
 
     /** Writes with one parent in quick succession. */
     private static final class Burst {
-        final Backoff backoff = new Backoff();
+        final LoopPacer pacer = new LoopPacer();
 
         @Nullable
         String receipt;
@@ -79,7 +78,6 @@ public final class WriteBursts implements SessionListener {
         long nowNanos = System.nanoTime();
         Burst burst = burst(parent);
         burst.runningWrites++;
-        burst.backoff.additionStarted(nowNanos);
         if (nowNanos - burst.endedNanos > loopGapNanos) {
             burst.loopWrites = 0;
         }
@@ -93,27 +91,24 @@ public final class WriteBursts implements SessionListener {
         burst.wasUsed = true;
         burst.loopWrites++;
         burst.endedNanos = System.nanoTime();
-        burst.backoff.additionEnded(burst.endedNanos);
         if (!burst.hasTimer) {
             setTimer(parent, burst);
         }
     }
 
-    /** Records a conflict of the running write, and returns the nanoseconds for which it should {@link #pause}. */
-    public synchronized long conflict(String parent, long attemptNanos) {
-        Burst burst = burst(parent);
-        burst.keepsReceipts = true;
-        return burst.backoff.nextNanos(System.nanoTime(), attemptNanos, ThreadLocalRandom.current());
+    /** Records a conflict of the running write. Its burst then keeps a receipt, by which its rivals count it. */
+    public synchronized void conflict(String parent) {
+        burst(parent).keepsReceipts = true;
+    }
+
+    /** The pacer of the running write's burst. It is not thread-safe, so its users must write one at a time. */
+    public synchronized LoopPacer pacer(String parent) {
+        return burst(parent).pacer;
     }
 
     /** Returns early if the session is closed. */
     public void pause(long nanos) throws InterruptedException {
         boolean _ = closed.await(nanos, TimeUnit.NANOSECONDS);
-    }
-
-    /** Records how many writes others have made during the pause of the running write. */
-    public synchronized void resumed(String parent, int writes) {
-        burst(parent).backoff.resumed(writes);
     }
 
     private Burst burst(String parent) {

@@ -2,6 +2,7 @@ package io.matriarch.candidate.internal.counter;
 
 import io.matriarch.candidate.internal.blocking.BlockingRequests;
 import io.matriarch.candidate.internal.blocking.LockWaiters;
+import io.matriarch.candidate.internal.blocking.LoopPacer;
 import io.matriarch.candidate.internal.blocking.Receipts;
 import io.matriarch.candidate.internal.blocking.TimeLimit;
 import io.matriarch.candidate.internal.blocking.WriteBursts;
@@ -15,13 +16,10 @@ import org.apache.zookeeper.Op;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A number in one znode. Each addition is a versioned write with a {@linkplain Receipts receipt}, and
- * {@linkplain WriteBursts#conflict pauses} after a conflict. Thread-safe.
+ * A number in one znode. Each addition is a versioned write with a {@linkplain Receipts receipt}, which is retried at once after a
+ * conflict. A loop {@linkplain LoopPacer yields} to other sessions between its additions. Thread-safe.
  */
 public final class SharedCounter {
-    /** Limits the reads of {@link #readAfterChange} where an fsync takes much longer than a round trip. */
-    private static final int MAX_POLLS = 16;
-
     /**
      * A loop reads only the versions that are multiples of this number. Other clients can write only during such a read, because they must
      * read first too.
@@ -34,9 +32,6 @@ public final class SharedCounter {
     private final Receipts receipts;
     private final WriteBursts bursts;
     private final String path;
-
-    /** A write on {@code version} that has lost against another. */
-    private record Conflict(int version, long attemptNanos) {}
 
     public SharedCounter(Session session, String path) {
         this(session, path, WriteBursts.of(session));
@@ -86,37 +81,35 @@ public final class SharedCounter {
     }
 
     private long addInTurn(long number, boolean isLoop) throws KeeperException, InterruptedException {
-        Conflict conflict = null;
+        LoopPacer pacer = bursts.pacer(path);
+        bursts.pause(pacer.pauseNanos(System.nanoTime()));
         CounterVersions.Version known = versions.latest(path);
-        if (isLoop && known != null && skipsRead(known)) {
+        if (isLoop && !pacer.hasYielded() && known != null && skipsRead(known)) {
             // The receipt of the last addition proves that the znode has not been replaced or restored since.
             long startNanos = System.nanoTime();
             Optional<BlockingRequests.Outcome> outcome =
                     receipts.attemptAfterPrevious(update(known, known.value() + number));
-            if (outcome.isPresent()) {
-                if (outcome.get().isOk(Code.BADVERSION)) {
-                    return added(known, number);
-                }
-                conflict = pauseAfterConflict(known, System.nanoTime() - startNanos);
+            if (outcome.isPresent() && outcome.get().isOk(Code.BADVERSION)) {
+                pacer.attempted(known.number(), System.nanoTime() - startNanos);
+                pacer.added(known.number(), 1, System.nanoTime());
+                return added(known, number);
             }
         }
         while (true) {
             long startNanos = System.nanoTime();
-            CounterVersions.Version current = readVersion();
-            long readNanos = System.nanoTime() - startNanos;
-            if (current != null && conflict != null) {
-                bursts.resumed(path, current.number() - conflict.version());
-                current = readAfterChange(current, conflict.attemptNanos());
-            }
-            if (current == null) {
+            BlockingRequests.Znode znode = read().orElse(null);
+            if (znode == null) {
                 calls.make(path, new byte[Long.BYTES]);
                 continue;
             }
-            long writeStartNanos = System.nanoTime();
-            if (write(current, current.value() + number)) {
+            CounterVersions.Version current = versionOf(znode);
+            boolean isApplied = write(current, current.value() + number);
+            pacer.attempted(current.number(), System.nanoTime() - startNanos);
+            if (isApplied) {
+                pacer.added(current.number(), znode.stat().getNumChildren(), System.nanoTime());
                 return added(current, number);
             }
-            conflict = pauseAfterConflict(current, readNanos + System.nanoTime() - writeStartNanos);
+            bursts.conflict(path);
         }
     }
 
@@ -131,39 +124,6 @@ public final class SharedCounter {
         return next.value();
     }
 
-    private Conflict pauseAfterConflict(CounterVersions.Version base, long attemptNanos) throws InterruptedException {
-        bursts.pause(bursts.conflict(path, attemptNanos));
-        return new Conflict(base.number(), attemptNanos);
-    }
-
-    /**
-     * Reads until an addition completes after which a loop reads too, or no addition comes. At any other moment, another write is probably
-     * in flight, and this session's would be a wasted transaction.
-     */
-    private CounterVersions.@Nullable Version readAfterChange(CounterVersions.Version first, long attemptNanos)
-            throws KeeperException, InterruptedException {
-        CounterVersions.Version current = first;
-        for (int i = 0; i < READ_INTERVAL; i++) {
-            CounterVersions.Version next = poll(current, System.nanoTime() + attemptNanos);
-            if (next == null || next.number() == current.number() || !skipsRead(next)) {
-                return next;
-            }
-            current = next;
-        }
-        return current;
-    }
-
-    private CounterVersions.@Nullable Version poll(CounterVersions.Version first, long untilNanos)
-            throws KeeperException, InterruptedException {
-        for (int i = 0; i < MAX_POLLS && System.nanoTime() - untilNanos < 0; i++) {
-            CounterVersions.Version next = readVersion();
-            if (next == null || next.czxid() != first.czxid() || next.number() != first.number()) {
-                return next;
-            }
-        }
-        return first;
-    }
-
     /** Returns false after a conflict. */
     private boolean write(CounterVersions.Version base, long value) throws KeeperException, InterruptedException {
         return receipts.applyInBurst(update(base, value), Code.BADVERSION);
@@ -171,10 +131,6 @@ public final class SharedCounter {
 
     private Op update(CounterVersions.Version base, long value) {
         return Op.setData(path, ByteBuffer.allocate(Long.BYTES).putLong(value).array(), base.number());
-    }
-
-    private CounterVersions.@Nullable Version readVersion() throws KeeperException, InterruptedException {
-        return read().map(this::versionOf).orElse(null);
     }
 
     /** Advances a counter that has gone back to the value that this session knows, because its numbers are often used as unique IDs. */

@@ -31,6 +31,7 @@ class ContentionTest extends TwoSessions {
     private static final String PATH = "/counter";
     private static final Duration NEVER = Duration.ofDays(1);
 
+    private final AtomicInteger reads = new AtomicInteger();
     private final AtomicInteger transactions = new AtomicInteger();
 
     private BlockingRequests rival() {
@@ -45,6 +46,9 @@ class ContentionTest extends TwoSessions {
         proxy.intercept(request -> {
             if (request.operation() == ZooDefs.OpCode.multi && isFirst.getAndSet(false)) {
                 overwrite(10);
+            }
+            if (request.operation() == ZooDefs.OpCode.getData && request.text().contains(PATH) && !isFirst.get()) {
+                reads.incrementAndGet();
             }
             if (request.operation() == ZooDefs.OpCode.multi || request.operation() == ZooDefs.OpCode.delete) {
                 transactions.incrementAndGet();
@@ -62,6 +66,26 @@ class ContentionTest extends TwoSessions {
         } catch (KeeperException | InterruptedException e) {
             throw new IllegalStateException(e);
         }
+    }
+
+    @Test
+    void conflict_isRetriedAfterOneRead() throws Exception {
+        afterConflict(NEVER);
+        assertThat(reads).hasValue(1);
+    }
+
+    @Test
+    void loop_yieldsAfterAnotherSessionHasAdded() throws Exception {
+        Session session = Internals.of(one);
+        WriteBursts bursts = new WriteBursts(session, NEVER, NEVER);
+        SharedCounter counter = new SharedCounter(session, PATH, bursts);
+        for (int i = 0; i <= WriteBursts.MIN_LOOP_WRITES; i++) {
+            counter.add(1);
+        }
+        assertThat(bursts.pacer(PATH).hasYielded()).isFalse();
+        two.counter(PATH).add(1);
+        counter.add(1);
+        assertThat(bursts.pacer(PATH).hasYielded()).isTrue();
     }
 
     @Test
