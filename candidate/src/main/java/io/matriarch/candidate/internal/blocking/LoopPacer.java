@@ -10,8 +10,11 @@ import java.util.concurrent.TimeUnit;
  * <p>The winner of a conflict yields, never the loser. A loser that backs off starves beside clients that retry at once, as 0.3.0 does.
  */
 public final class LoopPacer {
-    /** Keeps the counter idle for about half of the time, so that most writes have no conflict. */
-    static final int ATTEMPTS_PER_RIVAL = 3;
+    /** Enough for one rival to finish a lost attempt and make another. */
+    private static final int MIN_ATTEMPTS = 2;
+
+    /** Keeps the counter idle for more than half of the time, so that most writes have no conflict. */
+    private static final int ATTEMPTS_PER_FURTHER_RIVAL = 4;
 
     /** A rival that loses every conflict is invisible, so a loop yields after this many additions even if it seems to be alone. */
     static final int MAX_TURN_ADDITIONS = 16;
@@ -44,14 +47,15 @@ public final class LoopPacer {
 
     /** Records that the last attempt has replaced {@code version}, which had that many {@code receipts}. */
     public void added(int version, int receipts, long nowNanos) {
-        // Each competing session keeps one receipt. Either number alone can be too high: crashes leave receipts behind,
-        // and a client that never yields writes more often the longer this session pauses.
-        int rivals = Math.clamp(version - ownVersion.orElse(version), 0, receipts);
+        // Each competing session keeps one receipt, this one included. Either number alone can be too high: crashes
+        // leave receipts behind, and a client that never yields writes more often the longer this session pauses.
+        int rivals = Math.clamp(version - ownVersion.orElse(version), 0, Math.max(1, receipts - 1));
         turnAdditions++;
         if (rivals > 0 || turnAdditions == turnLimit) {
             turnLimit = rivals > 0 ? 1 : Math.min(2 * turnLimit, MAX_TURN_ADDITIONS);
             turnAdditions = 0;
-            yieldNanos = Math.min(ATTEMPTS_PER_RIVAL * attemptNanos * Math.max(1, rivals), MAX_PAUSE_NANOS);
+            long attempts = MIN_ATTEMPTS + ATTEMPTS_PER_FURTHER_RIVAL * Math.max(0L, rivals - 1);
+            yieldNanos = Math.min(attempts * attemptNanos, MAX_PAUSE_NANOS);
         } else {
             yieldNanos = 0;
         }

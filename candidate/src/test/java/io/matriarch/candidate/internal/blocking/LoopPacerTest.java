@@ -13,7 +13,6 @@ import org.junit.jupiter.api.Test;
 /** The pauses between the additions to a counter, on a simulated clock. */
 class LoopPacerTest {
     private static final long ATTEMPT_NANOS = 1_000_000;
-    private static final long RIVAL_NANOS = LoopPacer.ATTEMPTS_PER_RIVAL * ATTEMPT_NANOS;
 
     private final LoopPacer pacer = new LoopPacer();
     private int version;
@@ -47,31 +46,32 @@ class LoopPacerTest {
     }
 
     @Test
-    void pause_isProportionalToTheRivals() {
+    void pause_growsWithTheRivals() {
         add(0, 0);
-        assertThat(add(1, 2)).isEqualTo(RIVAL_NANOS);
-        assertThat(add(49, 50)).isEqualTo(49 * RIVAL_NANOS);
+        assertThat(add(1, 2)).isEqualTo(2 * ATTEMPT_NANOS);
+        assertThat(add(49, 50)).isEqualTo(194 * ATTEMPT_NANOS);
     }
 
     @Test
     void timeBetweenTwoAdditions_countsTowardThePause() {
         add(0, 0);
         add(5, 6);
-        assertThat(pacer.pauseNanos(RIVAL_NANOS)).isEqualTo(4 * RIVAL_NANOS);
-        assertThat(pacer.pauseNanos(6 * RIVAL_NANOS)).isZero();
+        assertThat(pacer.pauseNanos(3 * ATTEMPT_NANOS)).isEqualTo(15 * ATTEMPT_NANOS);
+        assertThat(pacer.pauseNanos(20 * ATTEMPT_NANOS)).isZero();
     }
 
     @Test
     void rivalThatNeverYields_doesNotProlongThePause() {
         add(0, 0);
-        assertThat(add(1000, 1)).isEqualTo(RIVAL_NANOS);
+        assertThat(add(1000, 1)).isEqualTo(2 * ATTEMPT_NANOS);
+        assertThat(add(1000, 3)).isEqualTo(6 * ATTEMPT_NANOS);
     }
 
     @Test
     void abandonedReceipts_areNoRivals() {
         assertThat(add(5000, 1000)).isZero();
         assertThat(add(0, 1000)).isZero();
-        assertThat(add(1, 1000)).isEqualTo(RIVAL_NANOS);
+        assertThat(add(1, 1000)).isEqualTo(2 * ATTEMPT_NANOS);
     }
 
     @Test
@@ -83,7 +83,7 @@ class LoopPacerTest {
     @Test
     void attemptThatSatOutAnOutage_hardlyProlongsThePause() {
         add(0, 0);
-        assertThat(add(1, 2, Duration.ofMinutes(1).toNanos())).isLessThan(2 * RIVAL_NANOS);
+        assertThat(add(1, 2, Duration.ofMinutes(1).toNanos())).isLessThan(3 * ATTEMPT_NANOS);
     }
 
     @Test
