@@ -65,7 +65,8 @@ class QueueUndoTest {
     private String use(String letters, int count) throws Exception {
         try (ElectionSession session = ElectionSession.builder(address(server)).start()) {
             WorkQueue queue = session.queue("/q");
-            for (char letter : letters.toCharArray()) {
+            for (int i = 0; i < letters.length(); i++) {
+                char letter = letters.charAt(i);
                 queue.add(String.valueOf(letter), new byte[] {(byte) letter});
             }
             if (operator.exists(TAKEN, false) == null) {
