@@ -1,75 +1,65 @@
 package io.matriarch.candidate.internal.blocking;
 
-import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Spaces one session's additions to a counter. After an addition, the session leaves its rivals enough time for one addition each. Time
- * that the caller spends between two additions counts, so only a loop pauses.
+ * Lets the sessions that add to a counter in loops take turns. A loop that loses a conflict pauses, so that the winner makes several
+ * additions without one. It then retries at once until it wins, and the former winner pauses.
  *
- * <p>The winner of a conflict yields, never the loser. A loser that backs off starves beside clients that retry at once, as 0.3.0 does.
+ * <p>An addition pauses only once, because a loser that keeps backing off starves. The caller's time since its last addition counts toward
+ * the pause, so an occasional addition does not pause.
  */
 public final class LoopPacer {
-    /** Enough for one rival to finish a lost attempt and make another. */
-    private static final int MIN_ATTEMPTS = 2;
+    /** The longest pause, in attempts for each rival. With fewer, more transactions fail. With more, callers wait longer. */
+    static final int ATTEMPTS_PER_RIVAL = 16;
 
-    /** Keeps the counter idle for more than half of the time, so that most writes have no conflict. */
-    private static final int ATTEMPTS_PER_FURTHER_RIVAL = 4;
-
-    /** A rival that loses every conflict is invisible, so a loop yields after this many additions even if it seems to be alone. */
+    /** A rival's write can keep arriving just after the winner's, so the winner leaves a gap after this many additions. */
     static final int MAX_TURN_ADDITIONS = 16;
 
-    /** With a lower limit, 50 sessions on slow servers would return too soon, and keep each other's attempts slow. */
     static final long MAX_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** The time of a fast attempt. It rises by at most a quarter with each attempt, so a stall or a reconnect causes no long pause. */
     private long attemptNanos = TimeUnit.MILLISECONDS.toNanos(1);
 
-    /** The version that this session has last written, or else the first that it has tried to replace. */
-    private OptionalInt ownVersion = OptionalInt.empty();
-
-    /** The length of a turn. It is 1 while others write, and doubles after each turn in which none has. */
-    private int turnLimit = MAX_TURN_ADDITIONS;
+    /** The end of the last addition. Empty before the first one, and once the running one has paused. */
+    private OptionalLong addedNanos = OptionalLong.empty();
 
     private int turnAdditions;
-    private long addedNanos;
-    private long yieldNanos;
+    private int rivals = 1;
 
     LoopPacer() {}
 
-    /** Records an attempt to replace {@code version}, successful or not. */
-    public void attempted(int version, long elapsedNanos) {
+    /** Records a read and a write, successful or not. Each competing session keeps one of the counter's {@code receipts}. */
+    public void attempted(long elapsedNanos, int receipts) {
+        rivals = Math.max(1, receipts - 1);
         attemptNanos = Math.min(elapsedNanos, attemptNanos + attemptNanos / 4 + 1);
-        if (ownVersion.isEmpty()) {
-            ownVersion = OptionalInt.of(version);
-        }
     }
 
-    /** Records that the last attempt has replaced {@code version}, which had that many {@code receipts}. */
-    public void added(int version, int receipts, long nowNanos) {
-        // Each competing session keeps one receipt, this one included. Either number alone can be too high: crashes
-        // leave receipts behind, and a client that never yields writes more often the longer this session pauses.
-        int rivals = Math.clamp(version - ownVersion.orElse(version), 0, Math.max(1, receipts - 1));
+    public void added(long nowNanos) {
         turnAdditions++;
-        if (rivals > 0 || turnAdditions == turnLimit) {
-            turnLimit = rivals > 0 ? 1 : Math.min(2 * turnLimit, MAX_TURN_ADDITIONS);
-            turnAdditions = 0;
-            long attempts = MIN_ATTEMPTS + ATTEMPTS_PER_FURTHER_RIVAL * Math.max(0L, rivals - 1);
-            yieldNanos = Math.min(attempts * attemptNanos, MAX_PAUSE_NANOS);
-        } else {
-            yieldNanos = 0;
-        }
-        ownVersion = OptionalInt.of(version + 1);
-        addedNanos = nowNanos;
-    }
-
-    /** Whether the last addition has ended this session's turn, so that others have probably written since. */
-    public boolean hasYielded() {
-        return yieldNanos > 0;
+        addedNanos = OptionalLong.of(nowNanos);
     }
 
     /** Returns the pause before an addition that starts at {@code nowNanos}. */
-    public long pauseNanos(long nowNanos) {
-        return hasYielded() ? Math.max(0, yieldNanos - (nowNanos - addedNanos)) : 0;
+    public long gapNanos(long nowNanos) {
+        if (turnAdditions < MAX_TURN_ADDITIONS) {
+            return 0;
+        }
+        turnAdditions = 0;
+        return remainderOf(attemptNanos, nowNanos);
+    }
+
+    /** Returns the pause after a lost conflict. {@code random}, between 0 and 1, spreads out the sessions that have lost together. */
+    public long lost(double random, long nowNanos) {
+        long longestNanos = Math.min(MAX_PAUSE_NANOS, attemptNanos * ATTEMPTS_PER_RIVAL * rivals);
+        long pauseNanos = remainderOf((long) (longestNanos * (1 + random) / 2), nowNanos);
+        addedNanos = OptionalLong.empty();
+        turnAdditions = 0;
+        return pauseNanos;
+    }
+
+    private long remainderOf(long nanos, long nowNanos) {
+        return addedNanos.isPresent() ? Math.max(0, nanos - (nowNanos - addedNanos.getAsLong())) : 0;
     }
 }

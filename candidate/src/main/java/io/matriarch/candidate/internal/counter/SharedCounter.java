@@ -10,6 +10,7 @@ import io.matriarch.candidate.internal.session.Session;
 import io.matriarch.candidate.internal.znode.ResultCodes;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Op;
@@ -82,17 +83,18 @@ public final class SharedCounter {
 
     private long addInTurn(long number, boolean isLoop) throws KeeperException, InterruptedException {
         LoopPacer pacer = bursts.pacer(path);
-        bursts.pause(pacer.pauseNanos(System.nanoTime()));
+        long gapNanos = pacer.gapNanos(System.nanoTime());
+        bursts.pause(gapNanos);
         CounterVersions.Version known = versions.latest(path);
-        if (isLoop && !pacer.hasYielded() && known != null && skipsRead(known)) {
+        if (isLoop && gapNanos == 0 && known != null && skipsRead(known)) {
             // The receipt of the last addition proves that the znode has not been replaced or restored since.
-            long startNanos = System.nanoTime();
             Optional<BlockingRequests.Outcome> outcome =
                     receipts.attemptAfterPrevious(update(known, known.value() + number));
             if (outcome.isPresent() && outcome.get().isOk(Code.BADVERSION)) {
-                pacer.attempted(known.number(), System.nanoTime() - startNanos);
-                pacer.added(known.number(), 1, System.nanoTime());
+                pacer.added(System.nanoTime());
                 return added(known, number);
+            } else if (outcome.isPresent()) {
+                pauseAfterConflict(pacer);
             }
         }
         while (true) {
@@ -104,13 +106,18 @@ public final class SharedCounter {
             }
             CounterVersions.Version current = versionOf(znode);
             boolean isApplied = write(current, current.value() + number);
-            pacer.attempted(current.number(), System.nanoTime() - startNanos);
+            pacer.attempted(System.nanoTime() - startNanos, znode.stat().getNumChildren());
             if (isApplied) {
-                pacer.added(current.number(), znode.stat().getNumChildren(), System.nanoTime());
+                pacer.added(System.nanoTime());
                 return added(current, number);
             }
-            bursts.conflict(path);
+            pauseAfterConflict(pacer);
         }
+    }
+
+    private void pauseAfterConflict(LoopPacer pacer) throws InterruptedException {
+        bursts.conflict(path);
+        bursts.pause(pacer.lost(ThreadLocalRandom.current().nextDouble(), System.nanoTime()));
     }
 
     /** Curator's clients give up after a few conflicts, so a loop always reads a counter that has had a plain write. */

@@ -75,20 +75,6 @@ class ContentionTest extends TwoSessions {
     }
 
     @Test
-    void loop_yieldsAfterAnotherSessionHasAdded() throws Exception {
-        Session session = Internals.of(one);
-        WriteBursts bursts = new WriteBursts(session, NEVER, NEVER);
-        SharedCounter counter = new SharedCounter(session, PATH, bursts);
-        for (int i = 0; i <= WriteBursts.MIN_LOOP_WRITES; i++) {
-            counter.add(1);
-        }
-        assertThat(bursts.pacer(PATH).hasYielded()).isFalse();
-        two.counter(PATH).add(1);
-        counter.add(1);
-        assertThat(bursts.pacer(PATH).hasYielded()).isTrue();
-    }
-
-    @Test
     void eachAddition_costsOneTransaction_andClosingDeletesTheLastReceipt() throws Exception {
         SharedCounter counter = afterConflict(NEVER);
         for (int i = 1; i <= 40; i++) {
