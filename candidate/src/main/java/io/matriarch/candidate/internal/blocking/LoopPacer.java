@@ -17,7 +17,11 @@ public final class LoopPacer {
     /** A rival's write can keep arriving just after the winner's, so the winner leaves a gap after this many additions. */
     static final int MAX_TURN_ADDITIONS = 16;
 
-    static final long MAX_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /** Keeps the pause short for a few sessions on slow servers. */
+    static final long MAX_NANOS_PER_RIVAL = TimeUnit.MILLISECONDS.toNanos(50);
+
+    /** With 1 s, half of 100 sessions were always retrying, and kept each other's attempts slow. */
+    static final long MAX_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(4);
 
     /** The time of a fast attempt. It rises by at most a quarter with each attempt, so a stall or a reconnect causes no long pause. */
     private long attemptNanos = TimeUnit.MILLISECONDS.toNanos(1);
@@ -52,7 +56,8 @@ public final class LoopPacer {
 
     /** Returns the pause after a lost conflict. {@code random}, between 0 and 1, spreads out the sessions that have lost together. */
     public long lost(double random, long nowNanos) {
-        long longestNanos = Math.min(MAX_PAUSE_NANOS, attemptNanos * ATTEMPTS_PER_RIVAL * rivals);
+        long longestNanos =
+                Math.min(MAX_PAUSE_NANOS, rivals * Math.min(attemptNanos * ATTEMPTS_PER_RIVAL, MAX_NANOS_PER_RIVAL));
         long pauseNanos = remainderOf((long) (longestNanos * (1 + random) / 2), nowNanos);
         addedNanos = OptionalLong.empty();
         turnAdditions = 0;

@@ -42,6 +42,14 @@ class LoopPacerTest {
     }
 
     @Test
+    void fewSessionsOnSlowServers_pauseBriefly() {
+        for (int i = 0; i < 100; i++) {
+            pacer.attempted(100 * ATTEMPT_NANOS, 3);
+        }
+        assertThat(pauseAt(0, 3, 100 * ATTEMPT_NANOS)).isEqualTo(2 * LoopPacer.MAX_NANOS_PER_RIVAL);
+    }
+
+    @Test
     void timeSinceTheLastAddition_countsTowardThePause() {
         assertThat(pauseAt(TURN_NANOS, 4, ATTEMPT_NANOS)).isEqualTo(2 * TURN_NANOS);
         assertThat(pauseAt(3 * TURN_NANOS, 4, ATTEMPT_NANOS)).isZero();
