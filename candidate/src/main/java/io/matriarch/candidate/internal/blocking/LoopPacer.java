@@ -1,7 +1,10 @@
 package io.matriarch.candidate.internal.blocking;
 
+import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lets the sessions that add to a counter in loops take turns. A loop that loses a conflict pauses, so that the winner makes several
@@ -30,13 +33,14 @@ public final class LoopPacer {
     private OptionalLong addedNanos = OptionalLong.empty();
 
     private int turnAdditions;
-    private int rivals = 1;
+
+    /** The counter's receipts at the last pause. Null before the first. */
+    private @Nullable Set<String> formerReceipts;
 
     LoopPacer() {}
 
-    /** Records a read and a write, successful or not. Each competing session keeps one of the counter's {@code receipts}. */
-    public void attempted(long elapsedNanos, int receipts) {
-        rivals = Math.max(1, receipts - 1);
+    /** Records a read and a write, successful or not. */
+    public void attempted(long elapsedNanos) {
         attemptNanos = Math.min(elapsedNanos, attemptNanos + attemptNanos / 4 + 1);
     }
 
@@ -54,8 +58,26 @@ public final class LoopPacer {
         return remainderOf(attemptNanos, nowNanos);
     }
 
-    /** Returns the pause after a lost conflict. {@code random}, between 0 and 1, spreads out the sessions that have lost together. */
-    public long lost(double random, long nowNanos) {
+    /** Whether a conflict of the running addition can still cause a pause. */
+    public boolean mayPause() {
+        return addedNanos.isPresent();
+    }
+
+    /**
+     * Returns the pause after a lost conflict.
+     *
+     * @param receipts the counter's children. A live rival has replaced its receipt since the last pause, and a crashed one has not
+     * @param random between 0 and 1; spreads out the sessions that have lost together
+     */
+    public long lost(List<String> receipts, double random, long nowNanos) {
+        Set<String> former = formerReceipts;
+        formerReceipts = Set.copyOf(receipts);
+        // One of the new receipts is this session's.
+        long rivals = former == null
+                ? 1
+                : Math.max(
+                        1,
+                        receipts.stream().filter(name -> !former.contains(name)).count() - 1);
         long longestNanos =
                 Math.min(MAX_PAUSE_NANOS, rivals * Math.min(attemptNanos * ATTEMPTS_PER_RIVAL, MAX_NANOS_PER_RIVAL));
         long pauseNanos = remainderOf((long) (longestNanos * (1 + random) / 2), nowNanos);

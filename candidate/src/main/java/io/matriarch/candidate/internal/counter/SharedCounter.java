@@ -106,7 +106,7 @@ public final class SharedCounter {
             }
             CounterVersions.Version current = versionOf(znode);
             boolean isApplied = write(current, current.value() + number);
-            pacer.attempted(System.nanoTime() - startNanos, znode.stat().getNumChildren());
+            pacer.attempted(System.nanoTime() - startNanos);
             if (isApplied) {
                 pacer.added(System.nanoTime());
                 return added(current, number);
@@ -115,9 +115,12 @@ public final class SharedCounter {
         }
     }
 
-    private void pauseAfterConflict(LoopPacer pacer) throws InterruptedException {
+    private void pauseAfterConflict(LoopPacer pacer) throws KeeperException, InterruptedException {
         bursts.conflict(path);
-        bursts.pause(pacer.lost(ThreadLocalRandom.current().nextDouble(), System.nanoTime()));
+        if (pacer.mayPause()) {
+            bursts.pause(
+                    pacer.lost(calls.children(path), ThreadLocalRandom.current().nextDouble(), System.nanoTime()));
+        }
     }
 
     /** Curator's clients give up after a few conflicts, so a loop always reads a counter that has had a plain write. */

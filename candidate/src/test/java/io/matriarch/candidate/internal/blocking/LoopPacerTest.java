@@ -3,6 +3,8 @@ package io.matriarch.candidate.internal.blocking;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The pauses of the additions to a counter, on a simulated clock. */
@@ -11,26 +13,43 @@ class LoopPacerTest {
     private static final long TURN_NANOS = LoopPacer.ATTEMPTS_PER_RIVAL * ATTEMPT_NANOS;
 
     private final LoopPacer pacer = new LoopPacer();
+    private int nextReceipt;
 
     /** Adds at time 0, and returns the longest pause of the next addition after a conflict at {@code nowNanos}. */
     private long pauseAt(long nowNanos, int receipts, long attemptNanos) {
+        pacer.lost(newReceipts(receipts), 1, 0);
         pacer.added(0);
-        pacer.attempted(attemptNanos, receipts);
-        return pacer.lost(1, nowNanos);
+        pacer.attempted(attemptNanos);
+        return pacer.lost(newReceipts(receipts), 1, nowNanos);
+    }
+
+    private List<String> newReceipts(int count) {
+        return Stream.generate(() -> "receipt-" + nextReceipt++).limit(count).toList();
+    }
+
+    @Test
+    void receiptsOfCrashedProcesses_areNoRivals() {
+        List<String> abandoned = newReceipts(40);
+        pacer.added(0);
+        assertThat(pacer.lost(abandoned, 1, 0)).isEqualTo(TURN_NANOS);
+        pacer.added(0);
+        List<String> all =
+                Stream.concat(abandoned.stream(), newReceipts(3).stream()).toList();
+        assertThat(pacer.lost(all, 1, 0)).isEqualTo(2 * TURN_NANOS);
     }
 
     @Test
     void firstAddition_neverPauses() {
-        pacer.attempted(ATTEMPT_NANOS, 50);
-        assertThat(pacer.lost(1, 0)).isZero();
+        pacer.attempted(ATTEMPT_NANOS);
+        assertThat(pacer.lost(newReceipts(50), 1, 0)).isZero();
     }
 
     @Test
     void addition_pausesOnce_howeverManyConflictsItHas() {
         assertThat(pauseAt(0, 2, ATTEMPT_NANOS)).isPositive();
         for (int i = 0; i < 100; i++) {
-            pacer.attempted(ATTEMPT_NANOS, 50);
-            assertThat(pacer.lost(1, 0)).isZero();
+            pacer.attempted(ATTEMPT_NANOS);
+            assertThat(pacer.lost(newReceipts(50), 1, 0)).isZero();
         }
     }
 
@@ -44,7 +63,7 @@ class LoopPacerTest {
     @Test
     void fewSessionsOnSlowServers_pauseBriefly() {
         for (int i = 0; i < 100; i++) {
-            pacer.attempted(100 * ATTEMPT_NANOS, 3);
+            pacer.attempted(100 * ATTEMPT_NANOS);
         }
         assertThat(pauseAt(0, 3, 100 * ATTEMPT_NANOS)).isEqualTo(2 * LoopPacer.MAX_NANOS_PER_RIVAL);
     }
