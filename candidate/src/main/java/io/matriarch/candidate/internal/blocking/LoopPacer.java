@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * additions without one. It then retries at once until it wins, and the former winner pauses.
  *
  * <p>An addition pauses only once, because a loser that keeps backing off starves. The caller's time since its last addition counts toward
- * the pause, so an occasional addition does not pause.
+ * the pause, and the first addition of a burst does not pause.
  */
 public final class LoopPacer {
     /** The longest pause, in attempts for each rival. With fewer, more transactions fail. With more, callers wait longer. */
@@ -26,6 +26,9 @@ public final class LoopPacer {
     /** With 1 s, half of 100 sessions were always retrying, and kept each other's attempts slow. */
     static final long MAX_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(4);
 
+    /** More receipts are left over, as from a client that may not delete them. Their list could exceed {@code jute.maxbuffer}. */
+    public static final int MAX_LISTED_RECEIPTS = 1000;
+
     /** The time of a fast attempt. It rises by at most a quarter with each attempt, so a stall or a reconnect causes no long pause. */
     private long attemptNanos = TimeUnit.MILLISECONDS.toNanos(1);
 
@@ -33,11 +36,22 @@ public final class LoopPacer {
     private OptionalLong addedNanos = OptionalLong.empty();
 
     private int turnAdditions;
+    private int receiptCount;
 
     /** The counter's receipts at the last pause. Null before the first. */
     private @Nullable Set<String> formerReceipts;
 
     LoopPacer() {}
+
+    /** Records the number of the counter's children, as a read has found it. */
+    public void found(int receipts) {
+        receiptCount = receipts;
+    }
+
+    /** Whether the receipts are few enough to list them for {@link #lost}. */
+    public boolean wantsReceipts() {
+        return receiptCount <= MAX_LISTED_RECEIPTS;
+    }
 
     /** Records a read and a write, successful or not. */
     public void attempted(long elapsedNanos) {

@@ -59,7 +59,7 @@ public final class Receipts {
         return attempt(ops, session.services().cleanup()::deleteUnique).isOk(expected);
     }
 
-    /** As {@link #apply}, between {@link WriteBursts#writeStarted} and its end. The request needs room for the path of a second receipt. */
+    /** As {@link #apply}, but keeps the receipt if a burst is running. The request needs room for the path of a second receipt. */
     public boolean applyInBurst(Op op, Code... expected) throws KeeperException, InterruptedException {
         Optional<BlockingRequests.Outcome> outcome = attemptAfterPrevious(op);
         return (outcome.isPresent() ? outcome.get() : attempt(List.of(op), this::dispose)).isOk(expected);

@@ -9,6 +9,7 @@ import io.matriarch.candidate.internal.blocking.WriteBursts;
 import io.matriarch.candidate.internal.session.Session;
 import io.matriarch.candidate.internal.znode.ResultCodes;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import org.apache.zookeeper.KeeperException;
@@ -17,8 +18,8 @@ import org.apache.zookeeper.Op;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A number in one znode. Each addition is a versioned write with a {@linkplain Receipts receipt}, which is retried at once after a
- * conflict. A loop {@linkplain LoopPacer yields} to other sessions between its additions. Thread-safe.
+ * A number in one znode. Each addition is a versioned write with a {@linkplain Receipts receipt}, which is retried after a conflict.
+ * Competing loops {@linkplain LoopPacer take turns}. Thread-safe.
  */
 public final class SharedCounter {
     /**
@@ -104,6 +105,7 @@ public final class SharedCounter {
                 calls.make(path, new byte[Long.BYTES]);
                 continue;
             }
+            pacer.found(znode.stat().getNumChildren());
             CounterVersions.Version current = versionOf(znode);
             boolean isApplied = write(current, current.value() + number);
             pacer.attempted(System.nanoTime() - startNanos);
@@ -118,8 +120,8 @@ public final class SharedCounter {
     private void pauseAfterConflict(LoopPacer pacer) throws KeeperException, InterruptedException {
         bursts.conflict(path);
         if (pacer.mayPause()) {
-            bursts.pause(
-                    pacer.lost(calls.children(path), ThreadLocalRandom.current().nextDouble(), System.nanoTime()));
+            List<String> names = pacer.wantsReceipts() ? calls.children(path) : List.of();
+            bursts.pause(pacer.lost(names, ThreadLocalRandom.current().nextDouble(), System.nanoTime()));
         }
     }
 

@@ -36,11 +36,30 @@ class LoopPacerTest {
         List<String> all =
                 Stream.concat(abandoned.stream(), newReceipts(3).stream()).toList();
         assertThat(pacer.lost(all, 1, 0)).isEqualTo(2 * TURN_NANOS);
+        pacer.added(0);
+        assertThat(pacer.lost(all, 1, 0)).as("the rivals have crashed too").isEqualTo(TURN_NANOS);
+    }
+
+    @Test
+    void shortestPause_isHalfOfTheLongest() {
+        pacer.added(0);
+        assertThat(pacer.lost(newReceipts(2), 0, 0)).isEqualTo(TURN_NANOS / 2);
+    }
+
+    @Test
+    void pause_startsANewTurn() {
+        for (int i = 1; i < LoopPacer.MAX_TURN_ADDITIONS; i++) {
+            pacer.added(0);
+        }
+        pacer.lost(newReceipts(2), 1, 0);
+        pacer.added(0);
+        assertThat(pacer.gapNanos(0)).isZero();
     }
 
     @Test
     void firstAddition_neverPauses() {
         pacer.attempted(ATTEMPT_NANOS);
+        assertThat(pacer.mayPause()).isFalse();
         assertThat(pacer.lost(newReceipts(50), 1, 0)).isZero();
     }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.matriarch.candidate.Internals;
 import io.matriarch.candidate.TwoSessions;
 import io.matriarch.candidate.internal.blocking.BlockingRequests;
+import io.matriarch.candidate.internal.blocking.LoopPacer;
 import io.matriarch.candidate.internal.blocking.WriteBursts;
 import io.matriarch.candidate.internal.session.Session;
 import io.matriarch.harness.proxy.ClientProxy;
@@ -16,6 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs;
@@ -72,6 +75,44 @@ class ContentionTest extends TwoSessions {
     void conflict_isRetriedAfterOneRead() throws Exception {
         afterConflict(NEVER);
         assertThat(reads).hasValue(1);
+    }
+
+    /** Lets the next addition lose twice, and returns how often it lists the receipts. */
+    private int listingsOfTwoConflicts(SharedCounter counter) throws Exception {
+        AtomicInteger conflicts = new AtomicInteger(2);
+        AtomicInteger listings = new AtomicInteger();
+        AtomicBoolean followsWrite = new AtomicBoolean(); // a sweep lists at random, but after a read
+        proxy.intercept(request -> {
+            if (request.operation() == ZooDefs.OpCode.multi && conflicts.getAndDecrement() > 0) {
+                overwrite(20);
+            }
+            boolean isListing = request.operation() == ZooDefs.OpCode.getChildren
+                    || request.operation() == ZooDefs.OpCode.getChildren2;
+            if (request.operation() == ZooDefs.OpCode.multi || request.operation() == ZooDefs.OpCode.getData) {
+                followsWrite.set(request.operation() == ZooDefs.OpCode.multi);
+            } else if (isListing && followsWrite.get() && request.text().contains(PATH)) {
+                listings.incrementAndGet();
+            }
+            return ClientProxy.Cut.NONE;
+        });
+        assertThat(counter.add(1)).isEqualTo(21);
+        return listings.get();
+    }
+
+    @Test
+    void laterAddition_countsItsRivalsOnce() throws Exception {
+        assertThat(listingsOfTwoConflicts(afterConflict(NEVER))).isOne();
+    }
+
+    @Test
+    void receiptsThatHavePiledUp_areNotListed() throws Exception {
+        SharedCounter counter = afterConflict(NEVER);
+        List<Op> receipts = IntStream.range(0, LoopPacer.MAX_LISTED_RECEIPTS)
+                .mapToObj(i -> Op.create(
+                        PATH + "/receipt-" + i, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT))
+                .toList();
+        assertThat(rival().multi(receipts).isOk()).isTrue();
+        assertThat(listingsOfTwoConflicts(counter)).isZero();
     }
 
     @Test
