@@ -42,7 +42,6 @@
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-junit</artifactId><scope>test</scope></dependency>
   </dependencies>
   <properties>
-    <test.perCpu>2</test.perCpu>
     <apache-admin.phase>package</apache-admin.phase>
   </properties>
 
@@ -84,7 +83,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- These tests mostly wait for processes, so several JVMs run in parallel. FreePorts gives each its own ports. -->
+        <!-- One JVM for each CPU: each starts servers, and more would starve the tests of dist. FreePorts gives each its own ports. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
