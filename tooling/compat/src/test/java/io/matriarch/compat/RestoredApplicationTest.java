@@ -82,7 +82,6 @@ class RestoredApplicationTest {
     private static final class Workers {
         private final ExecutorService threads = Executors.newCachedThreadPool();
         private final Map<String, AtomicLong> successes = new ConcurrentHashMap<>();
-        private volatile long pauseNanos = 20_000_000;
 
         void repeat(String name, Callable<Boolean> step) {
             AtomicLong count = successes.computeIfAbsent(name, any -> new AtomicLong());
@@ -93,14 +92,13 @@ class RestoredApplicationTest {
                     } catch (Exception deleted) {
                         // The next step finds the restored znodes.
                     }
-                    LockSupport.parkNanos(pauseNanos);
+                    LockSupport.parkNanos(20_000_000);
                 }
             });
         }
 
         void stopAllExcept(String... names) {
             successes.keySet().retainAll(List.of(names));
-            pauseNanos = 1_000_000; // the backlog grows for as long as the commands take
         }
 
         void awaitProgress() {
@@ -175,9 +173,17 @@ class RestoredApplicationTest {
         isDraining.set(true);
         open(distributedQueue(curator, true)).put("after the restore");
         added.add("after the restore");
-        await().atMost(BOUND)
-                .untilAsserted(() -> assertThat(added.stream().filter(item -> !delivered.contains(item)))
-                        .isEmpty());
+        for (String item : added) {
+            awaitDelivery(item);
+        }
+    }
+
+    /** Fails when the consumers have stopped without having received the item. */
+    private void awaitDelivery(String item) {
+        while (!delivered.contains(item)) {
+            int before = delivered.size();
+            await(item).atMost(BOUND).until(() -> delivered.contains(item) || delivered.size() > before);
+        }
     }
 
     private static byte[] bytes(String text) {
@@ -259,11 +265,15 @@ class RestoredApplicationTest {
             offer(item -> simple.offer(bytes(item)));
             offer(unconsumed::put);
         }
-        workers.repeat("queue producer", () -> offer(item -> in.add(item, bytes(item))));
-        workers.repeat("Curator producer", () -> offer(item -> simple.offer(bytes(item))));
+        AtomicBoolean hasPolled = new AtomicBoolean();
+        AtomicBoolean hasCuratorPolled = new AtomicBoolean();
+        workers.repeat("queue producer", () -> hasPolled.getAndSet(false) && offer(item -> in.add(item, bytes(item))));
+        workers.repeat(
+                "Curator producer",
+                () -> hasCuratorPolled.getAndSet(false) && offer(item -> simple.offer(bytes(item))));
         workers.repeat(
                 "queue consumer",
-                () -> consume(() -> {
+                () -> consume(hasPolled, () -> {
                     try (WorkQueue.Item item = out.take(SHORT).orElse(null)) {
                         if (item != null) {
                             delivered.add(item.id());
@@ -274,7 +284,7 @@ class RestoredApplicationTest {
                 }));
         workers.repeat(
                 "Curator consumer",
-                () -> consume(() -> {
+                () -> consume(hasCuratorPolled, () -> {
                     byte[] item = simple.poll();
                     if (item != null) {
                         delivered.add(new String(item, StandardCharsets.UTF_8));
@@ -283,12 +293,13 @@ class RestoredApplicationTest {
                 }));
     }
 
-    /** Takes items more slowly than they are added, until the end of the test. */
-    private boolean consume(Callable<Boolean> take) throws Exception {
+    /** Allows the producer one item for each attempt, so that the backlog stays the same however long the commands take. */
+    private boolean consume(AtomicBoolean hasPolled, Callable<Boolean> take) throws Exception {
+        hasPolled.set(true);
         while (isDraining.get() && take.call()) {
             // The next item follows at once.
         }
-        LockSupport.parkNanos(30_000_000);
+        LockSupport.parkNanos(30_000_000); // longer than the producer's pause, so that it keeps up
         return take.call();
     }
 
