@@ -7,7 +7,7 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ZKClientConfig;
 
 /**
- * The client of two-years.sh. Creates znodes in one session, and prints the name of each acknowledged one. Exits if the session expires.
+ * The client of packages.sh. Creates znodes in one session, and prints the name of each acknowledged one. Exits if the session expires.
  * Arguments: the connect string, a client.properties file, and a file whose creation makes the client reconnect.
  */
 final class WriteLoad {

@@ -1,17 +1,14 @@
-# shellcheck shell=bash disable=SC2154 # the caller sets "base" and "kind"
+# shellcheck shell=bash disable=SC2154 # the caller sets "base" and "scenario"
 # Boots Debian hosts with systemd, sshd, sudo and Java, each in its own network namespace. The hosts are zk1.example.com to zk5.example.com.
-# The caller sets "base" to the root file system's archive, and "kind" to a label for its output. The process "client" is stopped at exit.
+# The caller sets "base" to the root file system's archive, and "scenario" to a label for its output. Only the host with the number
+# "archive_host" creates class archives. The process "client" is stopped at exit.
+#
+# The root file system is Debian 13 with systemd-sysv, dbus, openssh-server, sudo, iproute2, openjdk-25-jre-headless, zookeeperd, and
+# default-jre-headless, which the package of release 0.3.0 depends on.
 #
 # If DEBUG_PIPE names a FIFO, a failed check keeps the hosts, and runs each line from that pipe. The line "retry" repeats the check.
-[ "$(id -u)" = 0 ] || { echo "run this as root: it boots other systems" >&2; exit 2; }
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-
-# build_root ARCHIVE [PACKAGE]
-build_root() {
-    mmdebstrap --quiet --variant=minbase --dpkgopt=force-unsafe-io \
-        --include="systemd-sysv,dbus,openssh-server,sudo,iproute2,openjdk-25-jre-headless${2:+,$2}" trixie "$1"
-}
 
 # unpack TARBALL|PACKAGE DIRECTORY
 unpack() {
@@ -28,12 +25,12 @@ declare -A machines
 check() {
     local started=$SECONDS line
     until eval "$2" > "$work/out" 2>&1; do
-        echo "FAILED  $kind: $1"
+        echo "FAILED  $scenario: $1"
         cat "$work/out"
         [ -p "${DEBUG_PIPE:-}" ] || exit 1
         while read -r -t 900 -u 7 line || exit 1; [ "$line" != retry ]; do eval "$line" || true; done 7<> "$DEBUG_PIPE"
     done
-    echo "ok      $kind: $1 ($((SECONDS - started)) s)"
+    echo "ok      $scenario: $1 ($((SECONDS - started)) s, at $SECONDS s)"
 }
 within() { local end=$((SECONDS + $1)); until eval "$2"; do [ $SECONDS -lt $end ] || return 1; sleep 1; done; }
 on() { local host=zk$1.example.com; shift; timeout 300 ssh "$host" "$@"; }
@@ -45,12 +42,21 @@ for hierarchy in "$(findmnt -nfo TARGET -t cgroup2)|0:" "$(findmnt -nfo TARGET -
 done
 
 create() {
+    create_with_zookeeper "$1"
+    on "$1" 'sudo systemctl stop zookeeper; sudo dpkg --purge zookeeperd zookeeper' > "$work/out" 2>&1 || { cat "$work/out"; exit 1; }
+}
+
+create_with_zookeeper() {
     local root=$work/zk$1
     mkdir "$root"
     tar -xf "$base" -C "$root"
     chroot "$root" useradd --create-home --shell /bin/bash --password '*' ops
     install -D -m 0644 "$work/key.pub" "$root/home/ops/.ssh/authorized_keys"
     echo 'ops ALL=(ALL) NOPASSWD: ALL' > "$root/etc/sudoers.d/ops"
+    if [ "$1" != "${archive_host:-}" ]; then
+        echo MATRIARCH_CLASSES=none >> "$root/etc/environment"
+        echo 'Defaults env_file=/etc/environment' >> "$root/etc/sudoers.d/ops"
+    fi
     echo "zk$1" > "$root/etc/hostname"
     # Debian maps a host's own name to this address.
     sed "s/^10\.85\.0\.$1 /127.0.1.1 /" "$work/hosts" > "$root/etc/hosts"
@@ -66,7 +72,7 @@ create() {
 boot() {
     (
         for group in "${groups[@]}"; do mkdir -p "$group/$1.$SECONDS" && echo $BASHPID > "$_/cgroup.procs"; done
-        exec timeout -k 30 2400 systemd-nspawn --quiet --directory="$work/zk$1" --network-namespace-path="/run/netns/zk$1" \
+        exec timeout -k 30 3600 systemd-nspawn --quiet --directory="$work/zk$1" --network-namespace-path="/run/netns/zk$1" \
             --resolv-conf=off --register=no --keep-unit --boot
     ) > "$work/boot$1.log" 2>&1 < /dev/null &
     machines[$1]=$!
@@ -90,8 +96,12 @@ destroy() {
 }
 
 finish() {
+    local status=$?
     [ -z "${client:-}" ] || kill "$client" 2> /dev/null || true
-    for number in "${!machines[@]}"; do halt "$number"; done
+    for number in "${!machines[@]}"; do
+        [ $status = 0 ] || on "$number" 'sudo journalctl -u "matriarch*" --no-pager -n 20' || true
+        halt "$number"
+    done
     find "${groups[@]}" -depth -type d -exec rmdir {} + 2> /dev/null || true
     rm -rf "$work"
 }

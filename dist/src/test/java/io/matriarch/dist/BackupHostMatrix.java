@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
-/** Deploys the backup with a prefix, on the host of a server. dist/debian/two-years.sh covers systemd and a separate host. */
+/** Deploys the backup with a prefix, on the host of a server. dist/debian/packages.sh covers systemd and a separate host. */
 @EnabledOnOs(OS.LINUX)
 class BackupHostMatrix extends LocalDeployment {
     private static final String BACKUP = "ensemble/local/127.0.0.1/backup";
