@@ -17,8 +17,15 @@ import java.util.function.Function;
  * The results of a run.
  *
  * @param notApplicable the faults that the servers cannot have, with the reason
+ * @param trials the number of trials that ran, including the repetitions of inconclusive cases
+ * @param notStarted the fault of each known trial for which no time was left
  */
-record ProgressReport(ProgressSettings settings, List<CaseResult> results, Map<Fault, String> notApplicable)
+record ProgressReport(
+        ProgressSettings settings,
+        List<CaseResult> results,
+        Map<Fault, String> notApplicable,
+        int trials,
+        List<Fault> notStarted)
         implements ScenarioReport {
     private List<CaseResult> judged() {
         return results.stream().filter(CaseResult::isJudged).toList();
@@ -56,11 +63,16 @@ record ProgressReport(ProgressSettings settings, List<CaseResult> results, Map<F
             appendLeases(text, "Curator's LeaderLatch, for comparison", resultsOf(Recipe.CURATOR_LATCH));
         }
         notApplicable.forEach((fault, why) -> text.append("not applicable: " + fault + ": " + why + "\n"));
+        if (!notStarted.isEmpty()) {
+            text.append("no time left for trials of: " + new TreeSet<>(notStarted) + "\n");
+        }
         for (CaseResult result : judged()) {
             if (!result.outcome().isPass()) {
                 text.append(result + "\n  repeat with: " + command(result) + "\n");
             }
         }
+        text.append("trials: " + trials + " of " + (notStarted.isEmpty() ? "" : "at least ")
+                + (trials + notStarted.size()) + "\n");
         return text + "cases: " + judged().size() + ", working: "
                 + with(Outcome.Verdict.WORKS).size() + ", reporting: "
                 + with(Outcome.Verdict.REPORTS).size() + ", inconclusive: "
@@ -73,6 +85,7 @@ record ProgressReport(ProgressSettings settings, List<CaseResult> results, Map<F
                 .map(CaseResult::fault)
                 .filter(fault -> fault.strikesMinority() == ofMinority)
                 .distinct()
+                .sorted()
                 .toList();
     }
 

@@ -6,11 +6,13 @@ import io.matriarch.harness.ensemble.Flavor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -20,8 +22,9 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
-/** Runs trials until each case of a plan has a result. Only an inconclusive case is repeated, never a violation. */
+/** Runs trials until each case of a plan has a result, or the time is up. Only an inconclusive case is repeated, never a violation. */
 final class ProgressRun {
     /** The faults of this scenario. */
     static final List<Fault> FAULTS = List.copyOf(EnumSet.range(Fault.OUTAGE_HALF, Fault.PARTITION_LEADER));
@@ -70,7 +73,11 @@ final class ProgressRun {
     }
 
     ProgressReport run(Map<Fault, List<Deployment>> plan) throws IOException, InterruptedException {
-        List<CaseResult> results = new ArrayList<>();
+        return run(plan, ChronoUnit.FOREVER.getDuration());
+    }
+
+    ProgressReport run(Map<Fault, List<Deployment>> plan, Duration budget) throws IOException, InterruptedException {
+        List<FaultRun> runs = new ArrayList<>();
         Map<Fault, String> notApplicable = new LinkedHashMap<>();
         try (StallMeter clock = StallMeter.start()) {
             for (Map.Entry<Fault, List<Deployment>> entry : plan.entrySet()) {
@@ -83,11 +90,18 @@ final class ProgressRun {
                 } else if (tested.isEmpty()) {
                     notApplicable.put(entry.getKey(), "it tests none of the selected recipes");
                 } else {
-                    results.addAll(new FaultRun(entry.getKey(), clock).run(tested));
+                    runs.add(new FaultRun(entry.getKey(), tested, clock));
                 }
             }
+            TrialSchedule.run(runs, budget, clock);
         }
-        return new ProgressReport(settings, results, notApplicable);
+        List<CaseResult> results = new ArrayList<>();
+        List<Fault> notStarted = new ArrayList<>();
+        for (FaultRun run : runs) {
+            results.addAll(run.results.values());
+            notStarted.addAll(Collections.nCopies(run.remaining(), run.fault));
+        }
+        return new ProgressReport(settings, results, notApplicable, trials, notStarted);
     }
 
     /** Returns why the servers cannot be tested with this fault, or empty if they can. */
@@ -104,20 +118,26 @@ final class ProgressRun {
     }
 
     /** The trials of one fault. Deletions take one trial for each kind of znode. */
-    private final class FaultRun {
+    private final class FaultRun implements TrialSchedule.Series {
         private final Fault fault;
         private final StallClock clock;
         private final Map<Case, CaseResult> results = new LinkedHashMap<>();
         private final Map<Case, Integer> tries = new HashMap<>();
         private final Map<Deployment, Set<String>> kinds = new ConcurrentHashMap<>();
 
-        FaultRun(Fault fault, StallClock clock) {
+        /** The deployments of the next trial. */
+        private List<Deployment> pending;
+
+        FaultRun(Fault fault, List<Deployment> deployments, StallClock clock) {
             this.fault = fault;
+            this.pending = deployments;
             this.clock = clock;
         }
 
-        Collection<CaseResult> run(List<Deployment> deployments) throws IOException, InterruptedException {
-            List<Deployment> open = deployments;
+        @Override
+        public void runNext() throws IOException, InterruptedException {
+            Set<Deployment> withFurtherKinds = new HashSet<>();
+            List<Deployment> open = pending;
             while (!open.isEmpty()) {
                 List<Deployment> next = new ArrayList<>();
                 for (CaseResult result : trial(open)) {
@@ -127,15 +147,26 @@ final class ProgressRun {
                         results.remove(new Case(key.deployment(), "")); // an attempt that ended before it chose a znode
                     }
                     results.merge(key, result, CaseResult::followedBy);
-                    if (isOpen(key)
-                            || (!key.znode().isEmpty()
-                                    && nextKind(key.deployment()).isPresent())) {
+                    if (isOpen(key)) {
                         next.add(key.deployment());
+                    } else if (!key.znode().isEmpty()
+                            && openKinds(key.deployment()).findAny().isPresent()) {
+                        withFurtherKinds.add(key.deployment());
                     }
                 }
                 open = next;
             }
-            return results.values();
+            pending = pending.stream().filter(withFurtherKinds::contains).toList();
+        }
+
+        /** The kinds of znodes are unknown before the first trial. */
+        @Override
+        public int remaining() {
+            return pending.stream()
+                    .mapToInt(deployment ->
+                            Math.max(1, (int) openKinds(deployment).count()))
+                    .max()
+                    .orElse(0);
         }
 
         private boolean isOpen(Case key) {
@@ -155,14 +186,13 @@ final class ProgressRun {
             }
             Collections.shuffle(shuffled, new Random(settings.run().seed()));
             kinds.computeIfAbsent(deployment, key -> new LinkedHashSet<>()).addAll(shuffled);
-            return nextKind(deployment);
+            return openKinds(deployment).findFirst();
         }
 
-        private Optional<String> nextKind(Deployment deployment) {
+        private Stream<String> openKinds(Deployment deployment) {
             return kinds.getOrDefault(deployment, Set.of()).stream()
                     .limit(maxKinds)
-                    .filter(kind -> isOpen(new Case(deployment, kind)))
-                    .findFirst();
+                    .filter(kind -> isOpen(new Case(deployment, kind)));
         }
 
         private List<CaseResult> trial(List<Deployment> deployments) throws IOException, InterruptedException {

@@ -32,12 +32,21 @@ import picocli.CommandLine.Option;
             "",
             "Examples:",
             "  matriarch soak recipes",
+            "  matriarch soak recipes --for 4m",
             "  matriarch soak recipes --flavor apache",
             "  matriarch soak recipes --minority --servers 5",
             "  matriarch soak recipes --faults outage-2 --recipes job --instances 1"
         })
 public final class RecipesCommand extends LocalScenario {
     private static final int ATTEMPTS = 3;
+
+    @Option(
+            names = "--for",
+            paramLabel = "TIME",
+            converter = TimeSpan.class,
+            description = "Shuffle the faults by the seed, and start no further trial after this time, such as 90s or"
+                    + " 10m (default: run all trials). Inconclusive cases are still repeated.")
+    private @Nullable Long budgetMillis;
 
     @Option(
             names = "--session-timeout",
@@ -80,7 +89,7 @@ public final class RecipesCommand extends LocalScenario {
                 timeoutMillis >= 5000,
                 "--session-timeout must be at least 5000, because ZooKeeper's client pauses for up to 2 s between attempts");
         require(servers == 3 || servers == 5, "--servers must be 3 or 5, not " + servers);
-        require(!plan().isEmpty(), "--minority excludes all of --faults " + faults + ": omit one of the options");
+        require(!plan(faults).isEmpty(), "--minority excludes all of --faults " + faults + ": omit one of the options");
         require(instances.stream().allMatch(count -> count >= 1 && count <= 5), "--instances must be from 1 to 5");
     }
 
@@ -89,14 +98,18 @@ public final class RecipesCommand extends LocalScenario {
         prepare("session timeout " + timeoutMillis + " ms (" + MinorityTrial.TIMEOUT.toMillis()
                 + " ms if a minority fails)");
         ProgressSettings settings = new ProgressSettings(run, flavor, servers, Duration.ofMillis(timeoutMillis), znode);
-        return new ProgressRun(settings, ATTEMPTS, Integer.MAX_VALUE, command().getErr()::println).run(plan());
+        ProgressRun trials =
+                new ProgressRun(settings, ATTEMPTS, Integer.MAX_VALUE, command().getErr()::println);
+        return budgetMillis == null
+                ? trials.run(plan(faults))
+                : trials.run(plan(TrialSchedule.shuffle(faults, run.random("order"))), Duration.ofMillis(budgetMillis));
     }
 
-    private Map<Fault, List<Deployment>> plan() {
+    private Map<Fault, List<Deployment>> plan(List<Fault> order) {
         List<Deployment> deployments = new ArrayList<>();
         recipes.forEach(recipe -> instances.forEach(count -> deployments.add(new Deployment(recipe, count))));
         Map<Fault, List<Deployment>> plan = new LinkedHashMap<>();
-        faults.stream()
+        order.stream()
                 .filter(fault -> !isMinorityOnly || fault.strikesMinority())
                 .forEach(fault -> plan.put(fault, deployments));
         return plan;

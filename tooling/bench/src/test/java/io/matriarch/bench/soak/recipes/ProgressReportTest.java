@@ -21,16 +21,14 @@ class ProgressReportTest {
     @ParameterizedTest
     @CsvSource({"WORKS, 0, 2.5", "REPORTS, 0, reports", "INCONCLUSIVE, 3, ?", "VIOLATION, 1, FAILED"})
     void worstCase_decidesTheCellAndTheExitCode(Outcome.Verdict verdict, int exitCode, String cell) {
-        ProgressReport report = new ProgressReport(
-                SETTINGS, List.of(result(1, Outcome.Verdict.WORKS, 1000), result(2, verdict, 2500)), Map.of());
+        ProgressReport report = report(List.of(result(1, Outcome.Verdict.WORKS, 1000), result(2, verdict, 2500)));
         assertThat(report.verdict().exitCode()).isEqualTo(exitCode);
         assertThat(report.text()).containsPattern("\njob +" + Pattern.quote(cell) + "\n");
     }
 
     @Test
     void violation_namesTheCommandThatRepeatsIt() {
-        ProgressReport report =
-                new ProgressReport(SETTINGS, List.of(result(5, Outcome.Verdict.VIOLATION, 0)), Map.of());
+        ProgressReport report = report(List.of(result(5, Outcome.Verdict.VIOLATION, 0)));
         assertThat(report.text())
                 .contains(
                         "--seed 7",
@@ -61,7 +59,7 @@ class ProgressReportTest {
         List<CaseResult> results = List.of(
                 new CaseResult(Fault.KILL_FOLLOWER, new Deployment(recipe, 2), "", lost, new LeaseCount(2, 1, 1)),
                 new CaseResult(Fault.KILL_FOLLOWER, new Deployment(recipe, 5), "", lost, new LeaseCount(5, 3, 2)));
-        ProgressReport report = new ProgressReport(SETTINGS, results, Map.of());
+        ProgressReport report = report(results);
         assertThat(report.verdict().exitCode()).isEqualTo(exitCode);
         assertThat(report.text()).contains("3/7 (4)", "lost 3 of 7");
         assertThat(report.text().contains("VIOLATION")).isEqualTo(exitCode == 1);
@@ -74,9 +72,32 @@ class ProgressReportTest {
         CaseResult first =
                 new CaseResult(Fault.KILL_LEADER, job, "", Outcome.inconclusive(""), new LeaseCount(1, 1, 1));
         CaseResult second = new CaseResult(Fault.KILL_LEADER, job, "", kept, new LeaseCount(1, 1, 0));
-        ProgressReport report = new ProgressReport(SETTINGS, List.of(first.followedBy(second)), Map.of());
+        ProgressReport report = report(List.of(first.followedBy(second)));
         assertThat(report.verdict().exitCode()).isZero();
         assertThat(report.text()).contains("lost 1 of 2");
+    }
+
+    @Test
+    void trialsWithoutTime_areCountedAndDoNotChangeTheVerdict() {
+        List<CaseResult> results = List.of(result(1, Outcome.Verdict.WORKS, 0));
+        List<Fault> notStarted = List.of(Fault.DELETE_ZNODE, Fault.DELETE_ZNODE, Fault.EMPTY);
+        ProgressReport report = new ProgressReport(SETTINGS, results, Map.of(), 1, notStarted);
+        assertThat(report.verdict().exitCode()).isZero();
+        assertThat(report.text()).contains("[empty, delete-znode]", "\ntrials: 1 of at least 4\n", "inconclusive: 0");
+        assertThat(report(results).text()).contains("\ntrials: 1 of 1\n").doesNotContain("no time");
+    }
+
+    @Test
+    void runWithoutTime_startsNoTrialAndIsNoPass() throws Exception {
+        List<Deployment> job = List.of(new Deployment(Recipe.JOB, 1));
+        ProgressReport report = new ProgressRun(SETTINGS, 1, 1, line -> {})
+                .run(Map.of(Fault.EMPTY, job, Fault.DELETE_ZNODE, job, Fault.RESTORE, job), Duration.ZERO);
+        assertThat(report.text()).contains("trials: 0 of at least 2");
+        assertThat(report.verdict().exitCode()).isEqualTo(3);
+    }
+
+    private static ProgressReport report(List<CaseResult> results) {
+        return new ProgressReport(SETTINGS, results, Map.of(), 1, List.of());
     }
 
     private static CaseResult result(int instances, Outcome.Verdict verdict, long millis) {
