@@ -31,6 +31,9 @@ public final class SequenceGenerator {
             "standalone",
             "unlist");
 
+    /** Has no common divisor with the number of mistakes, so that each mistake occurs with and without ordinary steps. */
+    private static final int ORDINARY_STEPS_PERIOD = 4;
+
     private static final int MIN_EVENTS = 2;
     private static final int ENOUGH_EVENTS = 4;
     private static final int ENOUGH_SECONDS = 15;
@@ -56,12 +59,15 @@ public final class SequenceGenerator {
     }
 
     /**
-     * Returns the steps of {@link #generate} without TLS, and then a mistake, which an outage may follow. Consecutive seeds take all
-     * mistakes in turn.
+     * Returns a mistake without TLS, which an outage may follow. Consecutive seeds take all mistakes in turn. Only every fourth seed
+     * starts with the steps of {@link #generate}, so that a short run reaches more mistakes.
      */
     public static EventSequence generateWithMistakes(long seed) {
         SequenceGenerator generator = new SequenceGenerator(seed);
-        List<List<OperatorEvent>> steps = new ArrayList<>(generator.sequence().steps());
+        List<List<OperatorEvent>> steps = new ArrayList<>();
+        if (Math.floorMod(seed, ORDINARY_STEPS_PERIOD) == 1) {
+            steps.addAll(generator.sequence().steps());
+        }
         steps.addAll(generator.mistake(MISTAKES.get(Math.floorMod(seed, MISTAKES.size()))));
         return new EventSequence(generator.topology.withoutTls(), List.copyOf(steps));
     }

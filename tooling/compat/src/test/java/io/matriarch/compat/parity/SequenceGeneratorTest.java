@@ -100,11 +100,11 @@ class SequenceGeneratorTest {
     }
 
     @Test
-    void mistakesFollowTheOrdinarySteps() {
+    void everyFourthSeed_hasTheOrdinaryStepsBeforeItsMistake() {
         for (long seed = 1; seed <= 200; seed++) {
             EventSequence sequence = SequenceGenerator.generateWithMistakes(seed);
             List<List<OperatorEvent>> ordinary =
-                    SequenceGenerator.generate(seed).steps();
+                    seed % 4 == 1 ? SequenceGenerator.generate(seed).steps() : List.of();
             assertThat(sequence.steps().subList(0, ordinary.size())).isEqualTo(ordinary);
             assertThat(sequence.steps().get(ordinary.size()))
                     .allMatch(event -> EventKind.MISTAKES.contains(event.kind()));

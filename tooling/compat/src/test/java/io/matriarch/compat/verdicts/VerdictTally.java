@@ -1,14 +1,18 @@
 package io.matriarch.compat.verdicts;
 
+import io.matriarch.compat.parity.Mistake;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 
 /** The counts of a run. The table shows whether each command had the chance to give each verdict. */
 final class VerdictTally {
     private static final int EXIT_CODES = 3;
 
     private final Map<ReportingCommand, int[]> calls = new EnumMap<>(ReportingCommand.class);
+    private final Set<Mistake> mistakes = EnumSet.noneOf(Mistake.class);
     private int verdicts;
     private int contradicted;
     private int stops;
@@ -19,6 +23,10 @@ final class VerdictTally {
         verdicts++;
         calls.computeIfAbsent(result.command(), _ -> new int[EXIT_CODES])[
                 Math.clamp(result.exitCode(), 0, EXIT_CODES - 1)]++;
+    }
+
+    void addMistakes(Set<Mistake> checked) {
+        mistakes.addAll(checked);
     }
 
     void addContradiction() {
@@ -50,6 +58,7 @@ final class VerdictTally {
                 new StringBuilder(String.format(Locale.ROOT, row, "command", "exit 0", "exit 1", "exit 2"));
         calls.forEach((command, counts) ->
                 text.append(String.format(Locale.ROOT, row, command.template(), counts[0], counts[1], counts[2])));
+        text.append("mistakes: " + mistakes.size() + " of " + Mistake.values().length + " " + mistakes + "\n");
         return text
                 + (verdicts + " verdicts checked, " + contradicted + " contradicted; " + stops
                         + " approved stops tried; " + sequences + " sequences, " + inconclusive + " inconclusive");

@@ -115,6 +115,7 @@ final class VerdictTrial {
     private void checkSettled(SplittableRandom random) {
         EnsembleFacts facts = settle();
         timeline.note("settled: " + facts);
+        tally.addMistakes(facts.mistakes());
         checkPatiently(() -> callSettled(ReportingCommand.STATUS, 0));
         checkPatiently(() -> callSettled(ReportingCommand.VERIFY, 0));
         if (facts.mistakes().contains(Mistake.CORRUPT_ZNODE)) {
