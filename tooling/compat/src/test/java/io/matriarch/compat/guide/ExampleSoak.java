@@ -8,6 +8,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /** Injects faults into a service, one at a time, and checks that no former leader has written. Subclasses know the kind of work. */
 abstract class ExampleSoak {
@@ -46,7 +47,8 @@ abstract class ExampleSoak {
     /** Ends the work, and checks that nothing was lost or done twice. */
     abstract void audit() throws Exception;
 
-    final void run(List<GuideFault> faults) throws Exception {
+    /** Injects the first fault in any case, and each further one if there is time. */
+    final void run(List<GuideFault> faults, BooleanSupplier hasTime) throws Exception {
         service.ensemble.start();
         start();
         for (GuideFault fault : faults) {
@@ -57,9 +59,13 @@ abstract class ExampleSoak {
             injectedNanos = System.nanoTime();
             inject(fault, victim);
             awaitRecovery(fault);
+            if (!hasTime.getAsBoolean()) {
+                break;
+            }
         }
         audit();
         checkOrder();
+        service.report(injected.size() + " of " + faults.size() + " faults injected");
     }
 
     private void inject(GuideFault fault, ExampleInstance victim) throws IOException {
@@ -147,6 +153,6 @@ abstract class ExampleSoak {
         if (!late.isEmpty()) {
             service.violate(late.size() + " writes of former leaders were committed, first " + late.get(0));
         }
-        service.report(injected.size() + " faults, " + writes.size() + " writes");
+        service.report(writes.size() + " writes");
     }
 }

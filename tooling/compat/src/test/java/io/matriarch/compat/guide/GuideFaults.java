@@ -3,6 +3,7 @@ package io.matriarch.compat.guide;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.matriarch.compat.TimeBudget;
 import io.matriarch.harness.database.DatabaseKind;
 import io.matriarch.harness.database.DatabaseServer;
 import io.matriarch.harness.ensemble.Installation;
@@ -18,6 +19,7 @@ import java.util.Random;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -37,7 +39,9 @@ class GuideFaults {
             .toAbsolutePath());
 
     /** The scenarios mostly wait. */
-    private final ExecutorService threads = Executors.newFixedThreadPool(Integer.getInteger("guide.parallel", 6));
+    private final int parallel = Integer.getInteger("guide.parallel", 6);
+
+    private final ExecutorService threads = Executors.newFixedThreadPool(parallel);
 
     private final Map<DatabaseKind, DatabaseServer> databases = new EnumMap<>(DatabaseKind.class);
 
@@ -49,8 +53,10 @@ class GuideFaults {
                 "guide-");
         System.out.println("seed " + seed + ", checkout " + checkout.root() + ", logs in " + logs);
         List<DynamicTest> tests = new ArrayList<>();
-        for (GuideScenario scenario :
-                selected("guide.scenarios", List.of(GuideScenario.values()), GuideScenario::valueOf)) {
+        List<GuideScenario> scenarios =
+                selected("guide.scenarios", List.of(GuideScenario.values()), GuideScenario::valueOf);
+        TimeBudget budget = TimeBudget.start(TimeBudget.parse(System.getProperty("guide.for", "1d")));
+        for (GuideScenario scenario : scenarios) {
             DatabaseKind kind = DatabaseKind.values()[Math.floorMod(seed + scenario.ordinal(), 2)];
             assumeTrue(kind.isInstalled(), kind::requirement);
             if (!databases.containsKey(kind)) {
@@ -58,7 +64,8 @@ class GuideFaults {
             }
             DatabaseServer database = databases.get(kind);
             Path directory = Files.createDirectory(logs.resolve(scenario.toString()));
-            Future<List<String>> violations = threads.submit(() -> soak(scenario, database, directory));
+            BooleanSupplier hasTime = () -> budget.hasTime(scenarios.indexOf(scenario), scenarios.size(), parallel);
+            Future<List<String>> violations = threads.submit(() -> soak(scenario, database, directory, hasTime));
             tests.add(DynamicTest.dynamicTest(
                     scenario + " on " + kind,
                     () -> assertThat(violations.get())
@@ -78,13 +85,15 @@ class GuideFaults {
                         .toList();
     }
 
-    private List<String> soak(GuideScenario scenario, DatabaseServer database, Path directory) throws Exception {
+    private List<String> soak(GuideScenario scenario, DatabaseServer database, Path directory, BooleanSupplier hasTime)
+            throws Exception {
         List<GuideFault> faults = scenario.faults();
         Collections.shuffle(faults, new Random(31 * seed + scenario.ordinal()));
         faults.retainAll(selected("guide.faults", List.of(GuideFault.values()), GuideFault::valueOf));
         try (SoakedService service = new SoakedService(checkout, scenario, database, directory)) {
             try {
-                (scenario == GuideScenario.JOBS ? new ScheduledSoak(service) : new ContinuousSoak(service)).run(faults);
+                (scenario == GuideScenario.JOBS ? new ScheduledSoak(service) : new ContinuousSoak(service))
+                        .run(faults, hasTime);
             } catch (RuntimeException e) {
                 service.violate("the scenario cannot continue: " + e);
             }

@@ -1,7 +1,10 @@
 package io.matriarch.compat.parity;
 
+import io.matriarch.compat.TimeBudget;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -20,6 +23,7 @@ final class ParityOptions {
               show                     prints the sequences
               report                   prints the tables of the run in --dir
               --seeds LIST             seeds and ranges, such as 1-200 or 7,12-15; FIRST+COUNT is a range too
+              --for TIME               starts no further sequence after this time, such as 20m (default: no limit)
               --sequence TEXT          a sequence as it is printed; can be repeated
               --matriarch [NAME=]FILE  bin/matriarch of an unpacked tarball; can be repeated
               --noise                  compares ZooKeeper with itself
@@ -40,6 +44,7 @@ final class ParityOptions {
     final Map<String, Path> launchers = new LinkedHashMap<>();
     Optional<Path> control = Optional.empty();
     Path directory = Path.of("target", "parity").toAbsolutePath();
+    Duration budget = ChronoUnit.FOREVER.getDuration();
     boolean measuresNoise;
     boolean hasLightJit;
     int jobs = 4;
@@ -83,6 +88,7 @@ final class ParityOptions {
                 launchers.put(parts[0], existing(parts[1]));
             }
             case "--control" -> control = Optional.of(existing(value));
+            case "--for" -> budget = TimeBudget.parse(value);
             case "--jobs" -> jobs = Integer.parseInt(value);
             case "--attempts" -> attempts = Integer.parseInt(value);
             case "--shrink-minutes" -> shrinkMinutes = Integer.parseInt(value);

@@ -1,5 +1,6 @@
 package io.matriarch.compat.parity;
 
+import io.matriarch.compat.TimeBudget;
 import io.matriarch.compat.parity.ParityComparison.Judgment;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,6 +51,7 @@ public final class ParityRun {
             throw new IllegalStateException(
                     "The generator changes routes. Start it with parity.sh, which gives it its own network.");
         }
+        TimeBudget budget = TimeBudget.start(options.budget);
         Files.createDirectories(options.directory);
         SharedFixtures fixtures = SharedFixtures.create();
         // ZooKeeper ships without a class archive, so it gets one only to save CPU time.
@@ -66,16 +68,19 @@ public final class ParityRun {
         candidates.replaceAll(jit);
         ParitySurvey survey = new ParitySurvey(fixtures, reference, results, options);
         inParallel(options.sequences.keySet().stream()
-                .<Runnable>map(name -> () -> compare(survey, name, candidates))
+                .<Runnable>map(name -> () -> {
+                    if (budget.hasTime()) {
+                        compare(survey, name, candidates);
+                    }
+                })
                 .toList());
 
         ParitySurvey reruns = new ParitySurvey(
                 fixtures, reference, new ResultLog(options.directory.resolve("shrinking.jsonl")), options);
-        long deadlineNanos =
-                System.nanoTime() + Duration.ofMinutes(options.shrinkMinutes).toNanos();
+        TimeBudget shrinking = TimeBudget.start(Duration.ofMinutes(options.shrinkMinutes));
         List<Runnable> failures = new ArrayList<>();
-        options.sequences.forEach((name, sequence) -> candidates.forEach(candidate ->
-                failures.add(() -> explainFailure(reruns, name, candidate, () -> System.nanoTime() < deadlineNanos))));
+        options.sequences.forEach((name, sequence) -> candidates.forEach(
+                candidate -> failures.add(() -> explainFailure(reruns, name, candidate, shrinking::hasTime))));
         inParallel(failures);
         System.out.printf(
                 Locale.ROOT,

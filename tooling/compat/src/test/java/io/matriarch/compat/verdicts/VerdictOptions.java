@@ -1,5 +1,6 @@
 package io.matriarch.compat.verdicts;
 
+import io.matriarch.compat.TimeBudget;
 import io.matriarch.compat.parity.EventSequence;
 import io.matriarch.compat.parity.Topology;
 import java.nio.file.Files;
@@ -37,12 +38,7 @@ record VerdictOptions(Path launcher, long seed, Duration budget, List<EventSeque
             switch (arguments.get(i)) {
                 case "--matriarch" -> launcher = Path.of(value);
                 case "--seed" -> seed = Long.parseLong(value);
-                case "--for" -> {
-                    require(
-                            value.matches("\\d{1,6}[smh]"),
-                            "Invalid time '" + value + "': expected a number with s, m or h.");
-                    budget = Duration.parse("PT" + value);
-                }
+                case "--for" -> budget = TimeBudget.parse(value);
                 case "--sequence" -> sequences.add(EventSequence.parse(value));
                 case "--dir" -> directory = Path.of(value);
                 default -> throw new IllegalArgumentException("Unknown option: " + arguments.get(i));

@@ -1,5 +1,6 @@
 package io.matriarch.compat.verdicts;
 
+import io.matriarch.compat.TimeBudget;
 import io.matriarch.compat.parity.EventSequence;
 import io.matriarch.compat.parity.SequenceGenerator;
 import io.matriarch.compat.parity.ServerBuild;
@@ -20,13 +21,13 @@ public final class VerdictRun {
     private final SharedFixtures fixtures;
     private final ServerBuild build;
     private final VerdictTally tally = new VerdictTally();
-    private final long deadlineNanos;
+    private final TimeBudget budget;
 
     private VerdictRun(VerdictOptions options) throws IOException {
         this.options = options;
         fixtures = SharedFixtures.create();
         build = ServerBuild.matriarch("matriarch", options.launcher()).withLightJit();
-        deadlineNanos = System.nanoTime() + options.budget().toNanos();
+        budget = TimeBudget.start(options.budget());
     }
 
     public static void main(String[] arguments) throws IOException {
@@ -49,15 +50,11 @@ public final class VerdictRun {
         for (int i = 0; i < options.sequences().size(); i++) {
             run("sequence-" + (i + 1), options.sequences().get(i), () -> true);
         }
-        for (long seed = options.seed(); options.sequences().isEmpty() && hasTime(); seed++) {
-            run("seed-" + seed, SequenceGenerator.generateWithMistakes(seed), this::hasTime);
+        for (long seed = options.seed(); options.sequences().isEmpty() && budget.hasTime(); seed++) {
+            run("seed-" + seed, SequenceGenerator.generateWithMistakes(seed), budget::hasTime);
         }
         System.out.println("\n" + tally);
         return tally.exitCode();
-    }
-
-    private boolean hasTime() {
-        return System.nanoTime() - deadlineNanos < 0;
     }
 
     private void run(String name, EventSequence sequence, BooleanSupplier hasTime) throws IOException {
