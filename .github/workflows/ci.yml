@@ -1,4 +1,4 @@
-# Runs the CI build on each change, and bin/release-check every night.
+# Runs the CI build on each change, and the gate and the extra parts of bin/release-check every night.
 name: CI
 
 on:
@@ -19,7 +19,7 @@ concurrency:
 jobs:
   verify:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v7
       - uses: ./.github/actions/toolchain
@@ -47,15 +47,14 @@ jobs:
       - id: list
         shell: bash
         run: |
-          names=$(bin/release-check --list | jq -Rnc '[inputs | split(" ")[0]]')
+          names=$(bin/release-check --list | jq -Rnc '["gate"] + [inputs | [splits(" +")] | select(.[1] == "extra")[0]]')
           echo "names=$names" >> "$GITHUB_OUTPUT"
 
   nightly:
     needs: parts
     name: ${{ matrix.part }}
     runs-on: ubuntu-24.04
-    # The runner stops a part after at most 60 minutes. The rest is for the setup and the upload.
-    timeout-minutes: 80
+    timeout-minutes: 240
     strategy:
       fail-fast: false
       matrix:
@@ -74,7 +73,7 @@ jobs:
         if: matrix.part == 'verify'
         run: command -v criu || sudo add-apt-repository -y ppa:criu/ppa
       - name: Download the scripts that no package registry has
-        if: matrix.part == 'wrappers-upstream' || matrix.part == 'wrappers-compare'
+        if: matrix.part == 'wrappers-upstream'
         shell: bash
         run: |
           mkdir -p "$RUNNER_TEMP"/check/tools/upstream/{apache,kafka,image}
@@ -84,10 +83,12 @@ jobs:
           unpack kafka kafka/3.9.1/kafka_2.13-3.9.1.tgz
           docker cp "$(docker create zookeeper:3.9):/docker-entrypoint.sh" image
       # Tests that create namespaces or mount file systems require root.
-      - name: Run the part
+      - name: Run the gate or the part
+        shell: bash
         run: |
           sudo chown -R root: .
-          sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" bin/release-check --install --dir "$RUNNER_TEMP/check" "$PART"
+          [ "$PART" = gate ] || set -- "$PART"
+          sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" bin/release-check --dir "$RUNNER_TEMP/check" "$@" | tee -a "$GITHUB_STEP_SUMMARY"
       # An archive, because artifacts do not allow every file name.
       - name: Pack the results
         if: always()
@@ -99,23 +100,3 @@ jobs:
         with:
           name: part-${{ matrix.part }}-${{ github.run_attempt }}
           path: "*.tgz"
-
-  report:
-    needs: [parts, nightly]
-    if: always() && needs.parts.result == 'success'
-    runs-on: ubuntu-24.04
-    timeout-minutes: 15
-    steps:
-      - uses: actions/checkout@v7
-      - uses: ./.github/actions/toolchain
-      - uses: actions/download-artifact@v8
-        with:
-          pattern: part-*
-          merge-multiple: true
-          path: .release-check
-      - name: Merge the results into one table
-        shell: bash
-        run: |
-          mkdir -p .release-check
-          find .release-check -maxdepth 1 -name '*.tgz' -exec tar -xzf {} -C .release-check ';'
-          bin/release-check --report | tee -a "$GITHUB_STEP_SUMMARY"

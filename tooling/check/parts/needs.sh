@@ -1,14 +1,14 @@
 # shellcheck shell=bash
 # The prerequisites of the suites. Each function provides one, or records what is missing and how to get it.
-# Downloads go to CHECK_TOOLS. The system changes only if CHECK_INSTALL is true.
+# Downloads go to CHECK_TOOLS, and system packages are installed.
 
 checkout=$PWD
 
 gap() { echo "$*" | tee -a "$CHECK_GAPS"; }
 
-# Ends a suite's prerequisites. With "anyway", the suite runs without the missing ones, and is incomplete at best.
+# Ends a suite's prerequisites. With "anyway", the suite runs without the missing ones before it fails.
 ready() {
-    if [ -s "$CHECK_GAPS" ] && [ "${1:-}" != anyway ]; then exit 77; fi
+    if [ -s "$CHECK_GAPS" ] && [ "${1:-}" != anyway ]; then exit 1; fi
     if $CHECK_PREPARE; then exit 0; fi
 }
 
@@ -33,7 +33,7 @@ need_history() {
 
 is_apt_updated=false
 update_apt() {
-    if $CHECK_INSTALL && ! $is_apt_updated; then apt-get -q update || true; fi
+    if ! $is_apt_updated; then apt-get -q update || true; fi
     is_apt_updated=true
 }
 
@@ -41,18 +41,13 @@ update_apt() {
 need() {
     local item missing=()
     for item in "$@"; do
-        if ! has "${item%=*}" && $CHECK_INSTALL; then
+        if ! has "${item%=*}"; then
             update_apt
             DEBIAN_FRONTEND=noninteractive apt-get -q -y install --no-install-recommends "${item#*=}" || true
         fi
         has "${item%=*}" || missing+=("${item#*=}")
     done
-    if [ ${#missing[@]} = 0 ]; then return; fi
-    if $CHECK_INSTALL; then
-        gap "apt-get could not install ${missing[*]}; it requires root"
-    else
-        gap "requires apt-get install ${missing[*]}, or --install"
-    fi
+    [ ${#missing[@]} = 0 ] || gap "cannot install ${missing[*]}; that requires root and apt-get"
 }
 
 # download NAME COMMAND...: runs the command in the empty directory CHECK_TOOLS/NAME, unless it has succeeded there before.
@@ -113,8 +108,11 @@ need_prometheus() {
 
 # need_conda PROGRAM PACKAGE...: from conda-forge, for programs that Debian lacks.
 need_conda() {
-    if has "$1"; then return; fi
-    has micromamba || { gap "requires $1 in PATH, or micromamba to download it"; return; }
+    has "$1" || from_conda "$@"
+}
+
+from_conda() {
+    has micromamba || { gap "requires ${*:2}, or micromamba to download it"; return; }
     download "conda/$1" micromamba create -q -y -p ./env --override-channels -c conda-forge "${@:2}"
     PATH=$CHECK_TOOLS/conda/$1/env/bin:$PATH
 }
@@ -136,7 +134,13 @@ need_kazoo() { need /usr/lib/python3/dist-packages/{kazoo=python3-kazoo,puresasl
 
 need_kdc() { need krb5kdc=krb5-kdc kadmin.local=krb5-admin-server; }
 
-need_languages() { need python3 go=golang-go node=nodejs; }
+# Debian's Node.js is too old.
+need_node() { node -e 'process.exit(+(parseInt(process.versions.node) < 26))' 2> /dev/null || from_conda node nodejs=26; }
+
+need_languages() {
+    need python3 go=golang-go
+    need_node
+}
 
 need_debootstrap() { need mmdebstrap /usr/share/keyrings/debian-archive-keyring.gpg=debian-archive-keyring; }
 

@@ -3,12 +3,9 @@
 # Each suite names its prerequisites, calls "ready", builds what it needs, and runs its tests.
 #
 #   CHECK_OUTPUT    the directory of this attempt, for files that should be kept
-#   CHECK_GAPS      a file for lines about what is missing or inconclusive; with any such line, the part does not pass
+#   CHECK_GAPS      a file for lines about what is missing or inconclusive; with any such line, the part fails
 #   CHECK_TOOLS     the directory for downloads, which all commits share
-#   CHECK_INSTALL   true if system packages may be installed
 #   CHECK_PREPARE   true to stop after the prerequisites
-#
-# Exit code: 0 if nothing failed, and 77 if a prerequisite is missing.
 set -euo pipefail
 # shellcheck source=tooling/check/parts/needs.sh
 . tooling/check/parts/needs.sh
@@ -47,7 +44,7 @@ verify() {
     need_languages
     need_kazoo
     need_databases
-    need gcc npm shellcheck /usr/include/zookeeper/zookeeper.h=libzookeeper-mt-dev /usr/lib/zookeeper/bin/cli_mt=zookeeper-bin criu
+    need gcc shellcheck /usr/include/zookeeper/zookeeper.h=libzookeeper-mt-dev /usr/lib/zookeeper/bin/cli_mt=zookeeper-bin criu
     need nc=netcat-openbsd
     need_prometheus
     has micromamba || gap "requires micromamba in PATH, to download the Python linters"
@@ -62,7 +59,7 @@ release_tier() {
     need gcc zsh fish /usr/lib/rabbitmq/bin/rabbitmq-server=rabbitmq-server
     need_unpacked etcd etcd-server
     need_unpacked etcdctl etcd-client
-    ready anyway
+    ready
     logged mvn verify -Prelease-tier -Dmatriarch.quick --fail-at-end "$@"
 }
 
@@ -72,46 +69,55 @@ unit() {
     maven package "$1" -Dtest="$2" -Dsurefire.timeout=0 "${@:3}"
 }
 
-# secured MODE: every command as a process, and the runbooks, on an ensemble that is secured in this way.
-secured() {
-    if [ "$1" = KERBEROS ]; then need_kdc; fi
-    unit cli 'SecuredCommandsMatrix,SecuredAccessMatrix,SecuredRunbooksMatrix' -Dsecured.modes="$1" -Dsecured.processes=true
+# Every command as a process, and the runbooks, on an ensemble that is secured in each way.
+all_secured() {
+    need_kdc
+    unit cli SecuredCommandsMatrix,SecuredAccessMatrix,SecuredRunbooksMatrix -Dsecured.processes=true
 }
 
-# classes SUFFIX CLASSES|rest: prints the selection in Failsafe's syntax.
-classes() {
-    if [ "$2" != rest ]; then echo "$2"; return; fi
-    printf '*%s' "$1"
-    sed -n '/^#/!s/.* | //p' tooling/check/parts/parts.txt | tr ' ' ',' | tr ',' '\n' | sed -n "s/.*$1\$/,!&/p" | sort -u | tr -d '\n'
+# matrix_classes CLASSES|rest: prints the selection in Failsafe's syntax.
+matrix_classes() {
+    if [ "$1" != rest ]; then echo "$1"; return; fi
+    printf '*Matrix'
+    sed -n '/^#/!s/.* | //p' tooling/check/parts/parts.txt | tr ' ' ',' | tr ',' '\n' | sed -n 's/.*Matrix$/,!&/p' | sort -u | tr -d '\n'
 }
 
+# faults CLASSES [OPTION...]
 faults() {
-    if [ "$1" = rest ]; then
-        need_namespaces
-        need gcc
-    fi
-    ready anyway
-    maven verify tooling/compat -Pfaults -Dtest=none -Dit.test="$(classes Faults "$1")" "${@:2}"
+    ready
+    maven verify tooling/compat -Pfaults -Dtest=none -Dit.test="$1" "${@:2}"
 }
 
+all_faults() {
+    need_namespaces
+    need gcc
+    faults '*Faults,!GuideFaults' "$@"
+}
+
+# first_examples SEED [OPTION...]
 first_examples() {
     need_databases
     need gcc
-    ready
-    faults "$1" -Pguide-soak -Dguide.seed="$2" -Dguide.logs="$CHECK_OUTPUT"
+    faults GuideFaults -Pguide-soak -Dguide.seed="$1" -Dguide.logs="$CHECK_OUTPUT" "${@:2}"
 }
 
 matrix() {
     if [ "$1" = rest ]; then need_kazoo; fi
-    ready anyway
-    maven verify tooling/compat -Pmatrix -Dtest=none -Dit.test="$(classes Matrix "$1")" "${@:2}"
+    ready
+    maven verify tooling/compat -Pmatrix -Dtest=none -Dit.test="$(matrix_classes "$1")" "${@:2}"
+}
+
+# dist_matrix CLASSES [OPTION...]: tests of the tarball.
+dist_matrix() {
+    ready
+    maven verify dist -Dtest=none -Dfailsafe.failIfNoSpecifiedTests=false -Dit.test="$1" "${@:2}"
 }
 
 # ZooKeeper 3.4 accepts UDP datagrams on all interfaces. Only the test JVM is isolated, so that Maven can still download.
 isolated_matrix() {
     need_namespaces
     ready
-    mkdir "$work/bin"
+    mkdir -p "$work/bin"
     cat > "$work/bin/java" << 'END'
 #!/bin/sh
 # Failsafe has derived JAVA_HOME from the path of this script.
@@ -123,34 +129,42 @@ END
 }
 
 clickhouse() {
-    need node=nodejs npm
+    need_node
     download chdb npm install --no-audit --no-fund --prefix . chdb@3.4.0
     ready
     matrix "$1" -Dmatriarch.chdb="$CHECK_TOOLS/chdb"
 }
 
-# download_product NAME VERSION
-download_product() {
-    local artifact artifacts group coordinates=()
-    case $1 in
-        kafka) group=org.apache.kafka artifacts=(kafka_2.13 kafka-tools) ;;
-        solr) group=org.apache.solr artifacts=(solr-core solr-test-framework) ;;
-        hdfs) group=org.apache.hadoop artifacts=(hadoop-common hadoop-hdfs hadoop-hdfs-client) ;;
-    esac
-    for artifact in "${artifacts[@]}"; do coordinates+=("$group" "$artifact" "$2"); done
-    download "products/$1" maven_libraries "${coordinates[@]}"
+# download_products NAME...
+download_products() {
+    local name artifact artifacts group version coordinates
+    for name in "$@"; do
+        case $name in
+            kafka) group=org.apache.kafka version=3.9.1 artifacts=(kafka_2.13 kafka-tools) ;;
+            solr) group=org.apache.solr version=9.10.1 artifacts=(solr-core solr-test-framework) ;;
+            hdfs) group=org.apache.hadoop version=3.4.3 artifacts=(hadoop-common hadoop-hdfs hadoop-hdfs-client) ;;
+        esac
+        coordinates=()
+        for artifact in "${artifacts[@]}"; do coordinates+=("$group" "$artifact" "$version"); done
+        download "products/$name" maven_libraries "${coordinates[@]}"
+    done
 }
 
-# product CLASS NAME VERSION: isolated, because the products accept requests without authentication.
+# product NAME CLASSES: isolated, because the products accept requests without authentication.
 product() {
-    download_product "$2" "$3"
-    isolated_matrix "$1" -Dproduct.name="$2" -Dproduct.libraries="$CHECK_TOOLS/products/$2/lib"
+    isolated_matrix "$2" -Dproduct.name="$1" -Dproduct.libraries="$CHECK_TOOLS/products/$1/lib" -Dsurefire.reportNameSuffix="$1"
 }
 
-# isolated_products CLASS KAFKA_VERSION SOLR_VERSION
+# all_products FAILOVER_CLASS MIGRATION_CLASS
+all_products() {
+    download_products kafka solr hdfs
+    product kafka "$1,$2"
+    product solr "$1,$2"
+    product hdfs "$1"
+}
+
 isolated_products() {
-    download_product kafka "$2"
-    download_product solr "$3"
+    download_products kafka solr
     need_namespaces
     ready
     build dist
@@ -169,7 +183,7 @@ upgrades() {
 
 bench_matrix() {
     need_languages
-    ready anyway
+    ready
     build dist
     maven verify cli,tooling/bench -Pmatrix -Dtest=none
 }
@@ -199,9 +213,18 @@ soak() {
     conclusive bin/matriarch soak "$@" --data-dir "$work"
 }
 
-soak_examples() {
+# soaks SEED CANDIDATES RECIPES RECIPES_ON_ZOOKEEPER: the last three are time budgets.
+soaks() {
+    soak --seed "$1" --for "$2" --story
+    soak recipes --seed "$1" --for "$4" --flavor apache
+    soak recipes --seed "$1" --for "$3"
+}
+
+# The recipes finish all their trials within these budgets.
+long_soaks() {
     need_languages
-    soak "$@" --examples python,go,node --processes 6
+    soak --seed "$1" --for 10m --story --examples python,go,node --processes 6
+    soaks "$1" 10m 40m 40m
 }
 
 # endurance [OPTION...]: a year's events on the tarball.
@@ -212,11 +235,18 @@ endurance() {
     conclusive bin/matriarch soak endurance --package dist/target/matriarch-*.tar.gz --output "$CHECK_OUTPUT" --data-dir "$work" "$@"
 }
 
-# overload SERVERS SEED COUNT: ZooKeeper runs only the seeds in which Matriarch limited a client. The final report judges all results.
+# overload SEED COUNT SERVERS...
 overload() {
-    local script=tooling/compat/src/trial/overload.sh seeds control=()
+    local servers
     ready
     build tooling/compat
+    for servers in "${@:3}"; do work=$work/$servers overload_ensemble "$servers" "$1" "$2"; done
+}
+
+# ZooKeeper runs only the seeds in which Matriarch limited a client. The final report judges all results.
+overload_ensemble() {
+    local script=tooling/compat/src/trial/overload.sh seeds control=()
+    mkdir "$work"
     overload_pass matriarch "$1" "$2-$(($2 + $3 - 1))"
     seeds=$(sed -n 's/.* need a control (--seeds \([0-9,]*\))$/\1/p' "$work/matriarch.txt")
     if [ -n "$seeds" ]; then
@@ -230,7 +260,7 @@ overload() {
 # A crash has the same exit code as a failed seed, so only the summary shows that all seeds ran.
 overload_pass() {
     logged tooling/compat/src/trial/overload.sh "$1" --servers "$2" --seeds "$3" --dir "$work/$1" | tee "$work/$1.txt" || true
-    cp "$work/$1/results.jsonl" "$CHECK_OUTPUT/$1.jsonl"
+    cp "$work/$1/results.jsonl" "$CHECK_OUTPUT/$1-$2.jsonl"
     grep -q '^[0-9]* seeds; highest latency' "$work/$1.txt"
 }
 
@@ -245,11 +275,11 @@ fault_generator() {
     tar -xzf dist/target/matriarch-*.tar.gz -C "$work/matriarch" --strip-components 1
 }
 
-# parity SEED COUNT [OPTION...]: the tarball against ZooKeeper.
+# parity SEED TIME: the tarball against ZooKeeper.
 parity() {
     fault_generator
     conclusive tooling/compat/src/trial/parity.sh run --matriarch "$work/matriarch/bin/matriarch" --dir "$CHECK_OUTPUT/parity" \
-        --seeds "$1+$2" --shrink-minutes 8 "${@:3}"
+        --seeds "$1+1000" --for "$2" --jobs 3 --shrink-minutes 8
 }
 
 # verdicts OPTION...: the tarball's reporting commands against the facts.
@@ -269,58 +299,36 @@ monitoring() {
 }
 
 console() {
-    need node=nodejs chromium
-    ! has node || node -e 'process.exit(+(parseInt(process.versions.node) < 26))' || gap "requires Node.js 26 or later"
+    need chromium
+    need_node
     ready
     build cli,tooling/harness
     logged node console/src/trial/ensembles.mjs "$CHECK_OUTPUT/screenshots"
 }
 
-deploy() {
-    need_namespaces
-    need_debootstrap
-    need systemd-nspawn=systemd-container ip=iproute2 ssh=openssh-client
-    ready
-    build dist/debian
-    logged dist/debian/deploy.sh
-    logged mvn verify -pl dist -am -Dmatriarch.quick -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false \
-        -Dfailsafe.failIfNoSpecifiedTests=false -Dit.test=EnsembleLifeMatrix,ApplicationsMatrix,DeployMatrix,BackupHostMatrix
-}
-
-# two_years COMMIT: starts with the release of that commit, once as a tarball and once as a Debian package.
-two_years() {
-    local old=$CHECK_TOOLS/packages/$1/dist
+# packages COMMIT [--all]: COMMIT is the previous release. dist/debian/hosts.sh describes the root file system.
+packages() {
     need_namespaces
     need_debootstrap
     need_history
     need systemd-nspawn=systemd-container ssh=openssh-client python3
+    download debian-root mmdebstrap --quiet --variant=minbase --dpkgopt=force-unsafe-io \
+        --include=systemd-sysv,dbus,openssh-server,sudo,iproute2,openjdk-25-jre-headless,default-jre-headless,zookeeperd trixie root.tar
     download "packages/$1" released_packages "$1"
     ready
     build dist/debian
-    logged dist/debian/two-years.sh "$old"/target/matriarch-*.tar.gz dist/target/matriarch-*.tar.gz
-    logged dist/debian/two-years.sh "$old"/debian/target/matriarch_*.deb dist/debian/target/matriarch_*.deb
+    logged dist/debian/packages.sh "${@:2}" "$CHECK_TOOLS/debian-root/root.tar" "$CHECK_TOOLS/packages/$1/dist"
 }
 
 adoption() {
     need setpriv=util-linux
-    ready
-    maven verify dist -Dtest=none -Dfailsafe.failIfNoSpecifiedTests=false -Dit.test=AdoptionMatrix -Dmatriarch.seed="$1"
+    dist_matrix AdoptionMatrix -Dmatriarch.seed="$1"
 }
 
 guide() {
     need_namespaces
     need curl openssl nc=netcat-openbsd
-    ready
-    maven verify dist -Dtest=none -Dfailsafe.failIfNoSpecifiedTests=false -Dit.test=GuideMatrix
-}
-
-debian() {
-    need_namespaces
-    need_debootstrap
-    need systemd-nspawn=systemd-container
-    ready
-    build dist/debian
-    logged dist/debian/try.sh
+    dist_matrix GuideMatrix
 }
 
 container() {
@@ -362,13 +370,6 @@ upstream_wrappers() {
     ready
     build dist
     logged dist/src/trial/wrappers.sh "$CHECK_TOOLS/upstream" apache image kafka
-}
-
-compare_scripts() {
-    need_namespaces
-    need_upstream apache/lib "an unpacked binary release of ZooKeeper 3.9"
-    ready
-    build dist
     logged dist/src/trial/compare.sh "$CHECK_TOOLS/upstream/apache" "$1"
 }
 

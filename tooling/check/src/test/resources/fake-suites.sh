@@ -6,7 +6,7 @@ repository=$(git remote get-url origin)
 shared=$(cd "$repository/.." && pwd)
 
 pass() { echo "ok $*"; }
-missing() { [ -e "$shared/fixed" ] || { echo "requires frobnicator, install=$CHECK_INSTALL" > "$CHECK_GAPS"; exit 77; }; pass; }
+missing() { [ -e "$shared/fixed" ] || { echo "requires frobnicator" > "$CHECK_GAPS"; exit 1; }; pass; }
 broken() { pass; [ -e "$shared/fixed" ]; }
 inconclusive() { pass; [ -e "$shared/fixed" ] || echo starved > "$CHECK_GAPS"; }
 edit_checkout() { pass; echo edited > "$1"; }
@@ -31,11 +31,6 @@ hang() {
     trap - TERM
     echo > "$shared/started"
     wait
-}
-
-fail_then_hang() {
-    [ -e "$shared/fixed" ] || echo "FAILED  the first case"
-    hang
 }
 
 leak() {

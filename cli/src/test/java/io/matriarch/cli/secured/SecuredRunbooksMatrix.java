@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Executes each runbook on a new ensemble of each {@link SecurityMode}. The part "secured" of bin/release-check runs this class. */
+/** Executes each runbook on a new ensemble of each {@link SecurityMode}. The part "secured-all" of bin/release-check runs this class. */
 @ParameterizedClass(name = "{0}")
 @MethodSource("io.matriarch.cli.secured.SecuredFixture#modes")
 @Timeout(900)

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is in the package. try.sh installs it. */
+/** What is in the package. packages.sh installs it. */
 class PackageIT {
     /** By name; small files with their text. */
     private static final Map<String, TarArchiveEntry> FILES = new TreeMap<>();

@@ -33,19 +33,6 @@ record Git(Path directory) {
         }
     }
 
-    /** Lists {@code first}, {@code last} and the commits between them, each after its parents. */
-    List<String> range(String first, String last) throws IOException {
-        List<String> commits = new ArrayList<>(List.of(first));
-        commits.addAll(run("rev-list", "--reverse", "--topo-order", "--ancestry-path", first + ".." + last)
-                .lines()
-                .toList());
-        if (!commits.contains(last)) {
-            throw new IllegalArgumentException(
-                    "Commit " + first + " is not an ancestor of " + last + ": choose another --since.");
-        }
-        return commits;
-    }
-
     /** Lists the modified files, and the untracked ones that are not ignored. */
     List<String> changes() throws IOException {
         return run("status", "--porcelain", "--untracked-files=normal")

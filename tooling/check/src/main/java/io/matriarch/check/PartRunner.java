@@ -9,19 +9,21 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-/** Runs one part at a time within its limit, and records the attempt. */
+/** Runs one part at a time within its limit, and judges it. */
 final class PartRunner {
     private static final Duration PROGRESS_INTERVAL = Duration.ofMinutes(1);
     private static final long POLL_MILLIS = 200;
     private static final int TAIL_LINES = 25;
     private static final int PROGRESS_COLUMNS = 110;
     private static final String GAPS = "gaps.txt";
+    private static final String LOG = "output.log";
 
     /** A stopped part gets this fraction of its limit to clean up: 30 s for 60 minutes. */
     private static final int GRACE_DIVISOR = 120;
@@ -32,11 +34,6 @@ final class PartRunner {
     private final PrintStream progress;
     private final BooleanSupplier isCanceled;
 
-    /** Runs repeatedly while a part runs, and just before it is stopped. */
-    private interface Poll {
-        void run() throws IOException;
-    }
-
     PartRunner(Options options, Git repository, String commit, PrintStream progress, BooleanSupplier isCanceled) {
         this.options = options;
         this.commit = commit;
@@ -45,88 +42,74 @@ final class PartRunner {
         this.isCanceled = isCanceled;
     }
 
-    /** Provides the part's prerequisites, and returns what is still missing. Records no attempt. */
+    /** Provides the part's prerequisites, and returns what is still missing. */
     List<String> prepare(Part part) throws IOException, InterruptedException {
         Path output =
                 Files.createDirectories(options.directory.resolve("prepare").resolve(part.name()));
         checkout.acquire();
-        OptionalInt exitCode = execute(part, "1", output, () -> {});
+        OptionalInt exitCode = execute(part, "1", output);
         checkout.release();
-        if (exitCode.isEmpty() && isCanceled.getAsBoolean()) {
-            return List.of(Verdict.INTERRUPTED.note());
+        if (exitCode.isEmpty()) {
+            return List.of(reasonForStopping(part));
         }
         List<String> gaps = Files.readAllLines(output.resolve(GAPS));
-        return gaps.isEmpty() && exitCode.orElse(1) != 0 ? List.of("failed; see " + output.resolve(Attempt.LOG)) : gaps;
+        return gaps.isEmpty() && exitCode.getAsInt() != 0 ? List.of("failed; see " + output.resolve(LOG)) : gaps;
     }
 
-    void run(Part part, Seed seed, Path output) throws IOException, InterruptedException {
-        Path log = output.resolve(Attempt.LOG);
-        progress.println(part.name() + ": started, about " + Durations.format(part.estimate()) + "; log: " + log);
-        checkout.acquire();
+    Result run(Part part, String seed, Path output) throws IOException, InterruptedException {
+        Path log = output.resolve(LOG);
+        progress.println(part.name() + ": started, about " + Durations.format(part.estimate())
+                + (seed.isEmpty() ? "" : ", seed " + seed) + "; log: " + log);
         long startNanos = System.nanoTime();
-        // This record, or that of the first failure, remains if the runner is killed.
-        record(output, Verdict.STARTED, new Evidence(), startNanos, seed);
-        FailureScanner failures = new FailureScanner(part, log);
-        OptionalInt exitCode = execute(part, seed.value(), output, () -> {
-            if (failures.scan()) {
-                record(output, failures.verdict(), new Evidence(), startNanos, seed);
-            }
-        });
+        checkout.acquire();
+        OptionalInt exitCode = execute(part, seed, output);
 
         // The files are moved, so that the next part is not credited with them.
         List<Path> reports = checkout.moveOutput("*-reports/TEST-*.xml", output.resolve("reports"));
         Evidence evidence = part.usesJUnit() ? Evidence.ofReports(reports) : Evidence.ofLog(log, part.evidence());
-        Verdict verdict = seed.restrict(
-                judge(part, exitCode, failures.verdict(), evidence, Files.readAllLines(output.resolve(GAPS))));
-        record(output, verdict, evidence, startNanos, seed);
+        List<String> failures = exitCode.isEmpty()
+                ? List.of(reasonForStopping(part))
+                : failures(exitCode.getAsInt(), evidence, Files.readAllLines(output.resolve(GAPS)));
         checkout.moveOutput("*.log", output.resolve("logs"));
-        if (verdict.status() == Status.PASSED) {
+        if (failures.isEmpty()) {
             Checkout.delete(output.resolve("logs"));
-        } else if (verdict.status() == Status.FAILED) {
+        } else {
             tail(log, TAIL_LINES).forEach(line -> progress.println("    " + line));
         }
         if (exitCode.isPresent()) {
             checkout.release();
         }
-        progress.println(part.name() + ": " + verdict.status().label()
-                + (verdict.note().isEmpty() ? "" : ": " + verdict.note()));
+        Result result = new Result(part, seed, since(startNanos), evidence, failures);
+        progress.println(part.name() + ": " + result.label() + " after " + Durations.format(result.duration())
+                + (failures.isEmpty() ? "" : ": " + String.join("; ", failures)));
+        return result;
     }
 
-    private Verdict judge(Part part, OptionalInt exitCode, Verdict interrupted, Evidence evidence, List<String> gaps)
-            throws IOException {
-        if (exitCode.isEmpty()) {
-            if (!isCanceled.getAsBoolean()) {
-                return new Verdict(Status.FAILED, "exceeded its limit of " + Durations.format(part.limit()));
-            }
-            // Later failures do not count, because stopping the processes causes them.
-            return interrupted;
+    private String reasonForStopping(Part part) {
+        return isCanceled.getAsBoolean() ? "interrupted" : "exceeded its limit of " + Durations.format(part.limit());
+    }
+
+    /** @param gaps the part's own report of what was missing or inconclusive */
+    private List<String> failures(int exitCode, Evidence evidence, List<String> gaps) throws IOException {
+        List<String> failures = new ArrayList<>(gaps);
+        if (!evidence.failed.isEmpty()) {
+            failures.add("failed tests in " + String.join(", ", evidence.failed));
         }
-        Verdict verdict = Verdict.ofExit(exitCode.getAsInt(), evidence, gaps);
+        if (!evidence.skipped.isEmpty()) {
+            failures.add("skipped tests in " + String.join(", ", evidence.skipped));
+        }
+        if (failures.isEmpty() && (exitCode != 0 || evidence.checks == 0)) {
+            failures.add(exitCode != 0 ? "exit code " + exitCode : "no test ran");
+        }
         List<String> changes = checkout.changes();
-        return changes.isEmpty() || verdict.status() == Status.FAILED
-                ? verdict
-                : new Verdict(Status.NOT_RUN, "the checkout changed during the run: " + String.join(", ", changes));
-    }
-
-    private void record(Path output, Verdict verdict, Evidence evidence, long startNanos, Seed seed)
-            throws IOException {
-        new Attempt(
-                        output,
-                        commit,
-                        verdict.status(),
-                        evidence.checks,
-                        since(startNanos),
-                        seed,
-                        System.getProperty("java.version"),
-                        Runtime.getRuntime().availableProcessors() + " CPUs, " + System.getProperty("os.arch"),
-                        evidence.summary,
-                        verdict.note())
-                .write();
+        if (!changes.isEmpty()) {
+            failures.add("the checkout changed during the run: " + String.join(", ", changes));
+        }
+        return failures;
     }
 
     /** Returns the exit code, or empty if the part was stopped. */
-    private OptionalInt execute(Part part, String seed, Path output, Poll poll)
-            throws IOException, InterruptedException {
+    private OptionalInt execute(Part part, String seed, Path output) throws IOException, InterruptedException {
         Duration grace = part.limit().dividedBy(GRACE_DIVISOR);
         PartProcesses processes = new PartProcesses(options.directory);
         long startNanos = System.nanoTime();
@@ -135,15 +118,13 @@ final class PartRunner {
             Duration nextProgress = PROGRESS_INTERVAL;
             while (!process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
                 Duration elapsed = since(startNanos);
-                boolean mustStop = isCanceled.getAsBoolean();
-                poll.run();
-                if (mustStop || elapsed.plus(grace).compareTo(part.limit()) >= 0) {
+                if (isCanceled.getAsBoolean() || elapsed.plus(grace).compareTo(part.limit()) >= 0) {
                     progress.println(part.name() + ": stopping its processes");
                     return OptionalInt.empty();
                 }
                 if (elapsed.compareTo(nextProgress) >= 0) {
                     nextProgress = elapsed.plus(PROGRESS_INTERVAL);
-                    String line = String.join("", tail(output.resolve(Attempt.LOG), 1));
+                    String line = String.join("", tail(output.resolve(LOG), 1));
                     progress.println(part.name() + ": " + elapsed.toMinutes() + " min: "
                             + line.substring(0, Math.min(line.length(), PROGRESS_COLUMNS)));
                 }
@@ -159,7 +140,7 @@ final class PartRunner {
                 .directory(checkout.directory().toFile())
                 .redirectInput(new File("/dev/null"))
                 .redirectErrorStream(true)
-                .redirectOutput(output.resolve(Attempt.LOG).toFile());
+                .redirectOutput(output.resolve(LOG).toFile());
         builder.command().addAll(part.arguments(seed));
         Map<String, String> environment = builder.environment();
         environment.put("JAVA_HOME", System.getProperty("java.home"));
@@ -167,7 +148,6 @@ final class PartRunner {
         environment.put(
                 "CHECK_GAPS", Files.writeString(output.resolve(GAPS), "").toString());
         environment.put("CHECK_TOOLS", options.directory.resolve("tools").toString());
-        environment.put("CHECK_INSTALL", Boolean.toString(options.mayInstall));
         environment.put("CHECK_PREPARE", Boolean.toString(options.action == Options.Action.PREPARE));
         return builder;
     }

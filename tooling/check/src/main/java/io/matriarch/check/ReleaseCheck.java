@@ -7,16 +7,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.util.HashSet;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
-import java.util.Set;
+import java.util.Locale;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 
 /** The entry point of {@code bin/release-check}. Chooses the parts to run, and prints the table. Progress goes to standard error. */
 public final class ReleaseCheck {
     private static final int EXIT_FAILED = 1;
     private static final int EXIT_ERROR = 2;
-    private static final int EXIT_UNFINISHED = 3;
+    private static final DateTimeFormatter RUN_NAME =
+            DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss.SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     private final Git repository;
     private final PrintStream out;
@@ -33,7 +37,7 @@ public final class ReleaseCheck {
         ReleaseCheck check = new ReleaseCheck(
                 Path.of(System.getProperty("matriarch.home", "")).toAbsolutePath(), System.out, System.err);
         CompletableFuture<Boolean> finished = new CompletableFuture<>();
-        // After a signal, the JVM must live until the part's processes are gone and its attempt is recorded.
+        // After a signal, the JVM must live until the part's processes are gone and the table is printed.
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
             check.isCanceled = true;
             finished.join();
@@ -76,37 +80,37 @@ public final class ReleaseCheck {
         List<Part> all = Part.parseAll(repository.run("show", commit + ":" + Part.LIST));
         List<Part> selected = options.select(all);
         if (options.action == Options.Action.LIST) {
-            selected.forEach(part -> out.printf(
-                    "%-21s about %6s, at most %6s  %s%n",
-                    part.name(), Durations.format(part.estimate()), Durations.format(part.limit()), part.command()));
+            all.forEach(this::describe);
             return 0;
+        }
+        if (!System.getProperty("os.name").equals("Linux")) {
+            throw new IllegalArgumentException("The parts require Linux. On this system, run 'mvn verify'.");
         }
         if (!repository.changes().isEmpty()) {
             err.println("Warning: uncommitted changes are not tested. The results are for commit " + commit + ".");
         }
-        Results results = new Results(
-                options.directory,
-                repository.range(options.since.map(repository::commit).orElse(commit), commit));
-        if (options.action != Options.Action.REPORT) {
-            if (!System.getProperty("os.name").equals("Linux")) {
-                throw new IllegalArgumentException("The parts require Linux. On this system, run 'mvn verify'.");
+        try (FileChannel lock = openLock(options.directory)) {
+            if (lock.tryLock() == null) {
+                throw new IllegalArgumentException(
+                        "Another run is using " + options.directory + ": wait for it, or choose another --dir.");
             }
-            try (FileChannel lock = openLock(options.directory)) {
-                if (lock.tryLock() == null) {
-                    throw new IllegalArgumentException(
-                            "Another run is using " + options.directory + ": wait for it, or choose another --dir.");
-                }
-                new PartProcesses(options.directory).stop(Duration.ZERO);
-                PartRunner runner = new PartRunner(options, repository, commit, err, () -> isCanceled);
-                if (options.action == Options.Action.PREPARE) {
-                    return prepare(selected, runner);
-                }
-                run(selected, runner, options, results);
-            }
+            new PartProcesses(options.directory).stop(Duration.ZERO);
+            PartRunner runner = new PartRunner(options, repository, commit, err, () -> isCanceled);
+            boolean isOk = options.action == Options.Action.PREPARE
+                    ? prepare(selected, runner)
+                    : run(selected, runner, options, commit);
+            return isOk ? 0 : EXIT_FAILED;
         }
-        out.print(ResultTable.format(results, selected));
-        err.println("All " + all.size() + " parts, with their logs: " + ResultTable.write(results, all));
-        return exitCode(selected, results);
+    }
+
+    private void describe(Part part) {
+        out.printf(
+                "%-17s %-5s about %7s, at most %7s  %s%n",
+                part.name(),
+                part.isInGate() ? "gate" : "extra",
+                Durations.format(part.estimate()),
+                Durations.format(part.limit()),
+                part.command());
     }
 
     private static FileChannel openLock(Path directory) {
@@ -118,48 +122,37 @@ public final class ReleaseCheck {
         }
     }
 
-    private int prepare(List<Part> parts, PartRunner runner) throws IOException, InterruptedException {
-        int exitCode = 0;
+    private boolean prepare(List<Part> parts, PartRunner runner) throws IOException, InterruptedException {
+        boolean isReady = true;
         for (Part part : parts) {
             if (isCanceled) {
-                return EXIT_UNFINISHED;
+                return false;
             }
             List<String> missing = runner.prepare(part);
-            out.printf("%-21s %s%n", part.name(), missing.isEmpty() ? "ready" : String.join("; ", missing));
-            exitCode = missing.isEmpty() ? exitCode : EXIT_UNFINISHED;
+            out.printf("%-17s %s%n", part.name(), missing.isEmpty() ? "ready" : String.join("; ", missing));
+            isReady &= missing.isEmpty();
         }
-        return exitCode;
+        return isReady;
     }
 
-    private void run(List<Part> parts, PartRunner runner, Options options, Results results)
+    private boolean run(List<Part> parts, PartRunner runner, Options options, String commit)
             throws IOException, InterruptedException {
-        Duration spent = Duration.ZERO;
+        Path directory = Files.createDirectories(
+                options.directory.resolve("results").resolve(commit).resolve(RUN_NAME.format(Instant.now())));
+        ResultTable table = new ResultTable(commit, parts, options.isGate(), directory);
         for (Part part : parts) {
-            if (isCanceled) {
-                return;
-            }
-            if (results.status(part) != Status.NOT_RUN && !options.repeats) {
-                err.println(part.name() + ": " + results.status(part).label() + " earlier; --again repeats it");
-            } else if (options.budget.isPresent() && spent.plus(part.estimate()).compareTo(options.budget.get()) > 0) {
-                err.println(part.name() + ": " + Durations.format(part.estimate()) + " do not fit into the budget");
-            } else {
-                long startNanos = System.nanoTime();
-                Seed seed =
-                        part.usesSeed() ? Seed.next(options.seed, results.attempts(part, results.commit())) : Seed.NONE;
-                runner.run(part, seed, results.newAttemptDirectory(part));
-                spent = spent.plusNanos(System.nanoTime() - startNanos);
+            if (!isCanceled) {
+                String seed = part.usesSeed() ? options.seed.orElseGet(ReleaseCheck::freshSeed) : "";
+                table.add(runner.run(part, seed, Files.createDirectory(directory.resolve(part.name()))));
             }
         }
+        out.print(table.text());
+        err.println("The table and the logs are in " + directory);
+        return table.hasPassed();
     }
 
-    private static int exitCode(List<Part> parts, Results results) throws IOException {
-        Set<Status> statuses = new HashSet<>();
-        for (Part part : parts) {
-            statuses.add(results.status(part));
-        }
-        if (statuses.contains(Status.FAILED)) {
-            return EXIT_FAILED;
-        }
-        return statuses.equals(Set.of(Status.PASSED)) ? 0 : EXIT_UNFINISHED;
+    /** Fresh seeds are above those of {@code mvn verify}, and leave room for counting up in an int. */
+    private static String freshSeed() {
+        return Integer.toString(new Random().nextInt(1_000_000, 1_000_000_000));
     }
 }

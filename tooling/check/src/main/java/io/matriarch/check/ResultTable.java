@@ -3,92 +3,96 @@ package io.matriarch.check;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.EnumMap;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A Markdown table that is also readable in a terminal. A part's row has the attempt that counts, and its other attempts follow. */
+/** The results of one run, as a Markdown table that is also readable in a terminal. */
 final class ResultTable {
-    private static final int COMMIT_LENGTH = 9;
+    private static final String FILE = "results.md";
+    private static final String FAILED_CELL = "| failed ";
 
-    private final Results results;
-    private final boolean linksLogs;
+    private final String commit;
+    private final List<Part> parts;
+    private final boolean isGate;
+    private final Path directory;
+    private final List<Result> results = new ArrayList<>();
 
-    private ResultTable(Results results, boolean linksLogs) {
-        this.results = results;
-        this.linksLogs = linksLogs;
+    /**
+     * @param isGate whether the parts are the gate's, with fresh seeds
+     * @param directory the run's directory, next to those of the commit's other runs
+     */
+    ResultTable(String commit, List<Part> parts, boolean isGate, Path directory) {
+        this.commit = commit;
+        this.parts = parts;
+        this.isGate = isGate;
+        this.directory = directory;
     }
 
-    static String format(Results results, List<Part> parts) throws IOException {
-        return new ResultTable(results, false).text(parts);
+    /** Adds the result of the next part, and saves the table. */
+    void add(Result result) throws IOException {
+        results.add(result);
+        Files.writeString(directory.resolve(FILE), text());
     }
 
-    /** Writes the table beside the attempts, so that its links work. */
-    static Path write(Results results, List<Part> parts) throws IOException {
-        Path file = Files.createDirectories(results.directory()).resolve("results.md");
-        return Files.writeString(file, new ResultTable(results, true).text(parts));
+    boolean hasPassed() {
+        return results.size() == parts.size() && results.stream().allMatch(Result::hasPassed);
     }
 
-    private String text(List<Part> parts) throws IOException {
-        StringBuilder text = new StringBuilder("Release check of commit " + results.commit());
-        if (!results.firstCommit().equals(results.commit())) {
-            text.append(", with the results since ").append(results.firstCommit());
+    String text() throws IOException {
+        StringBuilder text = new StringBuilder("Commit " + commit + ", on Java " + Runtime.version() + " with "
+                + Runtime.getRuntime().availableProcessors() + " CPUs\n\n");
+        text.append(row("part", "result", "checks", "time", "seed", "notes"));
+        text.append(row("---", "---", "--:", "--:", "--:", "---"));
+        results.forEach(result -> text.append(rowOf(result)));
+        parts.stream().skip(results.size()).forEach(part -> text.append(row(part.name(), "not run", "", "", "", "")));
+        text.append('\n').append(conclusion()).append('\n');
+        failedRuns().forEach(run -> text.append("An earlier run of this commit failed: " + run + "\n"));
+        return text.toString();
+    }
+
+    private String conclusion() {
+        Duration total = results.stream().map(Result::duration).reduce(Duration.ZERO, Duration::plus);
+        String counts = results.stream().filter(Result::hasPassed).count() + " of " + parts.size() + " parts passed in "
+                + Durations.format(total) + ". ";
+        if (!isGate) {
+            return counts + "This run is not the gate, because its parts or its seed were chosen.";
         }
-        text.append("\n\n");
-        text.append(row("part", "result", "checks", "time", "seed", "commit", "Java", "machine", "notes"));
-        text.append(row("---", "---", "--:", "--:", "--:", "---", "---", "---", "---"));
-        Map<Status, Integer> counts = new EnumMap<>(Status.class);
-        for (Part part : parts) {
-            counts.merge(results.status(part), 1, Integer::sum);
-            text.append(rows(part));
-        }
-        return text
-                + Stream.of(Status.PASSED, Status.FAILED, Status.INCOMPLETE, Status.NOT_RUN)
-                        .map(status -> counts.getOrDefault(status, 0) + " " + status.label())
-                        .collect(Collectors.joining(", ", "\n", ".\n"));
+        return counts + (hasPassed() ? "The gate is green." : "The gate is not green.");
     }
 
-    private String rows(Part part) throws IOException {
-        Optional<Attempt> decisive = results.decisive(part);
-        if (decisive.isEmpty()) {
-            return row(part.name(), Status.NOT_RUN.label(), "", "", "", "", "", "", "");
-        }
-        StringBuilder rows = new StringBuilder(attemptRow(part.name(), decisive.get()));
-        List<Attempt> attempts = results.attempts(part);
-        for (int i = 0; i < attempts.size(); i++) {
-            if (!attempts.get(i).directory().equals(decisive.get().directory())) {
-                rows.append(attemptRow("  (attempt " + (i + 1) + " of " + attempts.size() + ")", attempts.get(i)));
+    /** A pass after a failure at the same commit means that a fault is rare, not that it is gone. */
+    private List<Path> failedRuns() throws IOException {
+        List<Path> failed = new ArrayList<>();
+        try (Stream<Path> runs = Files.list(directory.resolve("..").normalize())) {
+            for (Path run : runs.sorted().toList()) {
+                Path file = run.resolve(FILE);
+                if (!run.equals(directory)
+                        && Files.exists(file)
+                        && Files.readString(file).contains(FAILED_CELL)) {
+                    failed.add(run.getFileName());
+                }
             }
         }
-        return rows.toString();
+        return failed;
     }
 
-    private String attemptRow(String name, Attempt attempt) {
-        String notes = Stream.of(attempt.note(), attempt.summary())
-                .filter(text -> !text.isEmpty())
-                .collect(Collectors.joining("; "))
-                .replace("|", "\\|");
-        Path log = attempt.directory().resolve(Attempt.LOG);
-        if (linksLogs && Files.exists(log)) {
-            notes += " [log](" + results.directory().relativize(log) + ")";
-        }
+    private static String rowOf(Result result) {
+        List<String> notes = new ArrayList<>(result.failures());
+        notes.add(result.evidence().summary);
+        notes.removeIf(String::isEmpty);
         return row(
-                name,
-                attempt.status().label(),
-                attempt.checks(),
-                Durations.format(attempt.duration()),
-                attempt.seed().value(),
-                attempt.commit().substring(0, COMMIT_LENGTH),
-                attempt.java(),
-                attempt.machine(),
-                notes.strip());
+                result.part().name(),
+                result.label(),
+                result.evidence().checks,
+                Durations.format(result.duration()),
+                result.seed(),
+                String.join("; ", notes).replace("|", "\\|"));
     }
 
     private static String row(Object... cells) {
-        return String.format(Locale.ROOT, "| %-21s | %-10s | %6s | %6s | %9s | %-9s | %-7s | %-13s | %s |\n", cells);
+        return String.format(Locale.ROOT, "| %-17s | %-7s | %6s | %7s | %9s | %s |\n", cells);
     }
 }

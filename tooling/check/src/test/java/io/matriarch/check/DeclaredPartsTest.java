@@ -9,19 +9,16 @@ import io.matriarch.junit.VerifyTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashSet;
+import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the real list of parts, so that a stale name fails the build and not the nightly run. */
@@ -40,21 +37,20 @@ class DeclaredPartsTest {
     @ValueSource(
             strings = {
                 "",
-                "a | 1m | 61m | ok | x",
-                "a | 2m | 1m | ok | x",
-                "a | 1m | 2m | x",
-                "a | 1m | 2m | ok | x\na | 1m | 2m | ok | y"
+                "a | extra | 1m | 2m | ok | x",
+                "a | nightly | 1m | 2m | ok | x",
+                "a | gate | 2m | 1m | ok | x",
+                "a | gate | 1m | 2m | x",
+                "a | gate | 1m | 2m | ok | x\na | gate | 1m | 2m | ok | y"
             })
     void invalidListIsRejected(String text) {
         assertThatThrownBy(() -> Part.parseAll(text)).hasMessageContaining(Part.LIST);
     }
 
     @Test
-    void nameSelectsOnePart_soThatEachNightlyJobRunsOne() {
-        assertThat(parts)
-                .allSatisfy(part -> assertThat(parts)
-                        .filteredOn(other -> other.isSelectedBy(part.name()))
-                        .hasSize(1));
+    void estimatesOfTheGate_fitIntoItsBudget() {
+        assertThat(parts.stream().filter(Part::isInGate).map(Part::estimate).reduce(Duration.ZERO, Duration::plus))
+                .isLessThanOrEqualTo(Duration.ofMinutes(100));
     }
 
     @Test
@@ -74,24 +70,31 @@ class DeclaredPartsTest {
                 .allSatisfy(path -> assertThat(PROJECT.resolve(path.group(1))).exists());
     }
 
-    @ParameterizedTest
-    @CsvSource({"Faults, faults", "Matrix, matrix"})
+    @Test
     @EnabledOnOs(OS.LINUX)
-    void everyLongTestClass_alsoANewOne_isInExactlyOneSelection(String suffix, String function) throws Exception {
-        assertThat(parts).anyMatch(part -> part.command().startsWith(function + " rest"));
-        Set<String> selections = new HashSet<>(Set.of(rest(suffix)));
-        parts.stream()
-                .flatMap(part -> part.arguments("1").stream())
-                .filter(word -> word.endsWith(suffix))
-                .forEach(selections::add);
-        List<String> classes = Stream.concat(testClasses("tooling/compat").stream(), Stream.of("New" + suffix))
-                .filter(name -> name.endsWith(suffix))
+    void everyMatrixOfCompat_alsoANewOne_isSelected() throws Exception {
+        assertThat(parts).anyMatch(part -> part.command().equals("matrix rest"));
+        List<String> selections = Stream.concat(Stream.of(rest()), words().filter(word -> word.endsWith("Matrix")))
                 .toList();
-        assertThat(classes)
-                .allSatisfy(name -> assertThat(selections)
-                        .filteredOn(selection -> selects(selection, name))
-                        .hasSize(1));
-        assertThat(selections).allMatch(selection -> classes.stream().anyMatch(name -> selects(selection, name)));
+        assertThat(Stream.concat(testClasses("tooling/compat").stream(), Stream.of("NewMatrix")))
+                .filteredOn(name -> name.endsWith("Matrix"))
+                .allSatisfy(name -> assertThat(selections).anyMatch(selection -> selects(selection, name)));
+    }
+
+    /** Maven ignores a name without a class or a method. */
+    @Test
+    void namedFaultsAndMethodsExist() throws IOException {
+        assertThat(words().filter(word -> word.endsWith("Faults")))
+                .isNotEmpty()
+                .isSubsetOf(testClasses("tooling/compat"));
+        for (String word : words().filter(each -> each.contains("#")).toList()) {
+            String[] names = word.split("[#+]", -1);
+            String source = Files.readString(
+                    PROJECT.resolve("tooling/compat/src/test/java/io/matriarch/compat/" + names[0] + ".java"));
+            assertThat(Stream.of(names).skip(1))
+                    .allSatisfy(method ->
+                            assertThat(source).containsPattern("void " + method.replace("*", "\\w*") + "\\("));
+        }
     }
 
     /** Maven ignores a name without a class, and no part selects the rest of these modules. */
@@ -110,27 +113,18 @@ class DeclaredPartsTest {
         assertThat(named).filteredOn(name -> !classes.contains(name)).isSubsetOf(testClasses("tooling/compat"));
     }
 
-    @Test
-    void shardsOfTheVersionMatrixAreComplete() {
-        List<String> shards = parts.stream()
-                .flatMap(part -> part.arguments("1").stream())
-                .filter(word -> word.startsWith("-Dmatrix.shard="))
-                .toList();
-        assertThat(shards)
-                .isNotEmpty()
-                .isEqualTo(IntStream.rangeClosed(1, shards.size())
-                        .mapToObj(shard -> "-Dmatrix.shard=" + shard + "/" + shards.size())
-                        .toList());
+    private Stream<String> words() {
+        return parts.stream().flatMap(part -> Stream.of(part.command().split("[ ,]", -1)));
     }
 
     /** Asks the real script, in a copy, because it clears its work directory. */
-    private String rest(String suffix) throws Exception {
+    private String rest() throws Exception {
         FakeRepository.requirePrograms("bash", "mvn");
         Files.createDirectories(directory.resolve(Part.LIST).getParent());
         for (String file : List.of(Part.LIST, Part.SCRIPT, "tooling/check/parts/needs.sh")) {
             Files.copy(PROJECT.resolve(file), directory.resolve(file));
         }
-        return ProcessCommand.of("bash", Part.SCRIPT, "classes", suffix, "rest")
+        return ProcessCommand.of("bash", Part.SCRIPT, "matrix_classes", "rest")
                 .in(directory)
                 .withJavaHome()
                 .separateErrors()

@@ -49,7 +49,7 @@ final class FakeRepository {
 
     /** Returns the line of a part that counts "ok" lines. */
     static String part(String name, String command) {
-        return name + " | 1m | 2m | ^ok | " + command;
+        return name + " | gate | 1m | 2m | ^ok | " + command;
     }
 
     String commit() throws IOException {

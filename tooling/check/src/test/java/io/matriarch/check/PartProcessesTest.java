@@ -26,7 +26,7 @@ class PartProcessesTest {
 
     @Test
     void limitFailsThePartAndStopsItsProcesses_thenTheNextPartRuns() throws Exception {
-        var repository = new FakeRepository(directory, "a | 1s | 1s | ^ok | hang", part("b", "pass"));
+        var repository = new FakeRepository(directory, "a | gate | 1s | 1s | ^ok | hang", part("b", "pass"));
         FakeRepository.Run run = repository.run();
         assertThat(run.row("a")).contains("failed", "limit");
         assertThat(run.row("b")).contains("passed");
@@ -45,7 +45,7 @@ class PartProcessesTest {
 
     /** Uses SIGTERM, which the JVM handles like Ctrl-C, because a build in the background ignores SIGINT. */
     @Test
-    void signalStopsTheLauncherAndAllProcesses_andTheRunResumes() throws Exception {
+    void signalStopsTheLauncherAndAllProcesses_andTheGateIsNotGreen() throws Exception {
         var repository = new FakeRepository(directory, part("a", "hang SEED"), part("b", "pass"));
         ChildProcess runner = repository.launcher().start();
         try {
@@ -56,28 +56,12 @@ class PartProcessesTest {
                     .hasSize(4)
                     .allMatch(PartProcessesTest::isRunning);
             assertThat(repository.run().err()).contains("Another run");
-            assertThat(repository.run("--report").row("a")).contains("running").doesNotContain("interrupted");
         } finally {
             runner.terminate();
         }
         assertThat(runner.awaitExit()).isEqualTo(143);
         assertThat(repository.shared("pids")).noneMatch(PartProcessesTest::isRunning);
-        assertThat(directory.resolve("output")).content().contains("interrupted", "2 not run");
-        repository.fix();
-        assertThat(repository.run().exitCode()).isZero();
-        assertThat(repository.calls().get(1))
-                .as("the seed")
-                .isEqualTo(repository.calls().get(0));
-    }
-
-    @Test
-    void failureInTheLog_survivesAnInterruption() throws Exception {
-        var repository = new FakeRepository(directory, part("a", "fail_then_hang"));
-        interruptWhenStarted(repository.launcher());
-        repository.fix();
-        assertThat(repository.run("--again").row("a"))
-                .startsWith("| a | failed")
-                .contains("the first case");
+        assertThat(directory.resolve("output")).content().contains("interrupted", "not run", "The gate is not green");
     }
 
     @Test

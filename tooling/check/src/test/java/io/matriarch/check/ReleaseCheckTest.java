@@ -8,9 +8,6 @@ import io.matriarch.junit.VerifyTier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -32,138 +29,69 @@ class ReleaseCheckTest {
             ^ok (\\d+) ; pass 0                    ; 1 ; failed | 0     ; no test
             ^ok        ; true                      ; 1 ; failed | 0     ; no test
             ^ok        ; broken                    ; 1 ; failed | 1     ; exit code 1
-            ^ok        ; exit 77                   ; 1 ; failed | 0     ; exit code 77
-            ^ok        ; missing                   ; 3 ; not run | 0    ; frobnicator, install=false
-            ^ok        ; inconclusive              ; 3 ; incomplete | 1 ; starved
+            ^ok        ; missing                   ; 1 ; failed | 0     ; frobnicator
+            ^ok        ; inconclusive              ; 1 ; failed | 1     ; starved
             junit      ; report system-out         ; 0 ; passed | 1     ; tests: 1, classes: 1
-            junit      ; report system-out skipped ; 3 ; incomplete | 1 ; SomeFaults
-            junit      ; report skipped            ; 3 ; incomplete | 0 ; SomeFaults
-            junit      ; report skipped failure    ; 1 ; failed | 1     ; SomeFaults
-            junit      ; report <                  ; 3 ; incomplete | 1 ; unreadable
+            junit      ; report system-out skipped ; 1 ; failed | 1     ; skipped tests in SomeFaults
+            junit      ; report skipped            ; 1 ; failed | 0     ; skipped tests in SomeFaults
+            junit      ; report failure            ; 1 ; failed | 1     ; failed tests in SomeFaults
+            junit      ; report <                  ; 1 ; failed | 1     ; unreadable
             """)
     void partPassesOnlyIfItRanChecksAndSkippedNone(
             String evidence, String command, int exitCode, String result, String note) throws Exception {
-        Run run = new FakeRepository(directory, "a | 1m | 2m | " + evidence + " | " + command).run();
-        assertThat(run.row("a")).contains("| " + result + " |", System.getProperty("java.version"), note);
+        Run run = new FakeRepository(directory, "a | gate | 1m | 2m | " + evidence + " | " + command).run();
+        assertThat(run.row("a")).contains("| " + result + " |", note);
+        assertThat(run.out()).contains(exitCode == 0 ? "The gate is green" : "The gate is not green");
         assertThat(run.exitCode()).isEqualTo(exitCode);
     }
 
     @Test
     void reportsOfAnEarlierPartDoNotCount() throws Exception {
-        Run run = new FakeRepository(directory, "a | 1m | 2m | junit | report system-out", "b | 1m | 2m | junit | pass")
+        Run run = new FakeRepository(
+                        directory,
+                        "a | gate | 1m | 2m | junit | report system-out",
+                        "b | gate | 1m | 2m | junit | pass")
                 .run();
         assertThat(run.row("a")).contains("passed");
         assertThat(run.row("b")).contains("failed", "no test");
     }
 
     @Test
-    void secondCallRunsOnlyThePartsWithoutAResult() throws Exception {
+    void gateRunsAllItsParts_alsoAfterAFailure_andNoExtraPart() throws Exception {
         var repository = new FakeRepository(
-                directory, part("a-1", "broken"), part("a-2", "pass 2"), part("a-3", "missing"), part("ab", "pass 4"));
-        repository.run("a");
-        repository.fix();
-        assertThat(repository.run().out()).contains("3 passed, 1 failed");
-        assertThat(repository.calls()).containsExactly("broken", "pass 2", "missing", "missing", "pass 4");
-    }
-
-    @Test
-    void laterPassReplacesAnIncompleteResult_butNotAFailure_andEachAttemptHasARow() throws Exception {
-        var repository = new FakeRepository(directory, part("a", "broken"), part("b", "inconclusive"));
-        repository.run();
-        repository.fix();
-        Run run = repository.run("--again");
-        assertThat(run.out().replaceAll(" +", " "))
-                .containsSubsequence(
-                        "| a | failed |",
-                        "| (attempt 2 of 2) | passed |",
-                        "| b | passed |",
-                        "| (attempt 1 of 2) | incomplete |",
-                        "starved",
-                        "1 passed, 1 failed, 0 incomplete");
-        assertThat(run.exitCode()).isEqualTo(1);
+                directory, part("a", "broken"), "b | extra | 1m | 2m | ^ok | pass b", part("c", "pass c"));
+        assertThat(repository.run().out()).contains("1 of 2 parts passed", "The gate is not green");
+        assertThat(repository.calls()).containsExactly("broken", "pass c");
+        assertThat(repository.run("b").row("b")).contains("passed");
     }
 
     @ParameterizedTest
-    @CsvSource({"pass, 2", "broken, 2", "inconclusive, 1", "missing, 1"})
-    void seedIsFreshAfterAPassOrAFailure_andKeptWhileItIsUndecided(String command, int seeds) throws Exception {
-        var repository = new FakeRepository(directory, part("a", command + " SEED"));
-        repository.run();
-        repository.run("--again");
-        assertThat(repository.calls()).hasSize(2);
-        assertThat(Set.copyOf(repository.calls())).hasSize(seeds);
-    }
-
-    @Test
-    void chosenSeedCanFailAPart_butNotPassIt_andIsNeverKept() throws Exception {
-        var repository =
-                new FakeRepository(directory, part("a", "pass SEED"), part("b", "broken SEED"), part("c", "pass"));
-        Run chosen = repository.run("--seed=17");
-        assertThat(chosen.row("a")).contains("| incomplete |", "| 17 |", "--seed");
-        assertThat(chosen.row("b")).contains("| failed |", "| 17 |");
-        assertThat(chosen.row("c")).contains("| passed |");
-        assertThat(repository.run("a", "--again").row("a"))
-                .contains("| passed |")
-                .doesNotContain("| 17 |");
-    }
-
-    @Test
-    void sinceTakesEachPartFromItsNewestCommit_andShowsTheEarlierFailure() throws Exception {
-        var repository = new FakeRepository(directory, part("a", "broken"), part("b", "pass"), part("c", "pass c"));
-        String first = repository.commit();
-        repository.run("a", "b");
-        repository.fix();
-        String fix = repository.commit();
-        repository.run("a");
-        String last = repository.commit();
-        Run run = repository.run("--since", first);
-        assertThat(repository.calls()).containsExactly("broken", "pass", "broken", "pass c");
-        assertThat(run.row("a")).contains("| passed |", fix.substring(0, 9));
-        assertThat(run.row("  (attempt 1 of 2)")).contains("| failed |", first.substring(0, 9));
-        assertThat(run.row("b")).contains("| passed |", first.substring(0, 9));
-        assertThat(run.row("c")).contains("| passed |", last.substring(0, 9));
+    @ValueSource(strings = {"a", "--seed=17"})
+    void runWithChosenPartsOrSeed_isNotTheGate(String argument) throws Exception {
+        Run run = new FakeRepository(directory, part("a", "pass SEED")).run(argument);
+        assertThat(run.out()).contains("not the gate").doesNotContain("green");
+        assertThat(run.row("a").contains("| 17 |")).isEqualTo(argument.endsWith("17"));
         assertThat(run.exitCode()).isZero();
-        assertThat(repository.run("--report", "--since", fix).row("b")).contains("not run");
-        assertThat(repository.run("--report", "--since", last, "--commit", fix).err())
-                .contains("not an ancestor");
     }
 
     @Test
-    void sinceDoesNotHideANewFailureBehindAnOldPass_norAnOldFailureBehindAnAttemptWithoutAResult() throws Exception {
-        var repository = new FakeRepository(directory, part("a", "pass"), part("b", "broken"));
-        String first = repository.commit();
-        repository.run();
-        Files.write(repository.root.resolve(Part.LIST), List.of(part("a", "broken"), part("b", "missing")));
+    void eachRunRepeatsAllParts_withFreshSeeds_andNamesAnEarlierFailure() throws Exception {
+        var repository = new FakeRepository(directory, part("a", "pass SEED"), part("b", "broken SEED"));
+        assertThat(repository.run().out()).doesNotContain("earlier run");
+        repository.fix();
+        assertThat(repository.run().out()).contains("2 of 2 parts passed", "An earlier run of this commit failed");
+        assertThat(repository.calls()).hasSize(4).doesNotHaveDuplicates();
         repository.commit();
-        assertThat(repository.run("--since", first, "--again").out()).contains("0 passed, 2 failed");
+        assertThat(repository.run().out()).doesNotContain("earlier run");
     }
 
     @Test
-    void resultFilesAloneGiveTheSameTable() throws Exception {
-        var repository = new FakeRepository(directory, part("a", "pass SEED"), part("b", "broken"));
-        String table = repository.run().out();
-        Path state = repository.root.resolve(".release-check");
-        Path copy = directory.resolve("copy");
-        try (Stream<Path> files = Files.walk(state.resolve("results"))) {
-            for (Path file : files.filter(each -> each.endsWith(Attempt.FILE)).toList()) {
-                Path target = copy.resolve(state.relativize(file));
-                Files.createDirectories(target.getParent());
-                Files.copy(file, target);
-            }
-        }
-        assertThat(repository.run("--dir", copy.toString()).out()).isEqualTo(table);
-        assertThat(repository.calls()).hasSize(2);
-    }
-
-    @Test
-    void resultsBelongToOneCommit_andSeedsAreFresh() throws Exception {
-        var repository = new FakeRepository(directory, part("a", "read_source SEED"));
-        repository.run();
+    void chosenCommitIsTested() throws Exception {
+        var repository = new FakeRepository(directory, part("a", "read_source"));
         Files.writeString(repository.root.resolve("source"), "changed");
         String commit = repository.commit();
-        assertThat(repository.run("--report").out()).contains(commit, "1 not run");
-        assertThat(repository.run().exitCode()).isEqualTo(1);
-        assertThat(repository.run("--report", "--commit", "HEAD~").exitCode()).isZero();
-        assertThat(repository.calls()).hasSize(2).doesNotHaveDuplicates();
+        assertThat(repository.run().out()).contains(commit, "The gate is not green");
+        assertThat(repository.run("--commit", "HEAD~").exitCode()).isZero();
     }
 
     @Test
@@ -179,53 +107,19 @@ class ReleaseCheckTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"source", "added"})
-    void editOfTheCheckoutVoidsThePart_andDoesNotReachTheNext(String file) throws Exception {
+    void editOfTheCheckoutFailsThePart_andDoesNotReachTheNext(String file) throws Exception {
         Run run = new FakeRepository(directory, part("a", "edit_checkout " + file), part("b", "read_source")).run();
-        assertThat(run.row("a")).contains("not run", file);
+        assertThat(run.row("a")).contains("failed", file);
         assertThat(run.row("b")).contains("passed");
     }
 
     @Test
-    void budgetStartsOnlyPartsThatFitIntoTheRemainder() throws Exception {
-        var repository = new FakeRepository(
-                directory,
-                "a | 31m | 60m | ^ok | pass a",
-                "b | 30m | 60m | ^ok | pass b",
-                "c | 30m | 60m | ^ok | pass c",
-                part("d", "pass d"));
-        assertThat(repository.run("--budget", "30m").exitCode()).isEqualTo(3);
-        assertThat(repository.calls()).containsExactly("pass b", "pass d");
-    }
-
-    @Test
-    void prepareListsWhatIsMissing_andRecordsNothing() throws Exception {
+    void prepareListsWhatIsMissing_andRunsNoTest() throws Exception {
         var repository = new FakeRepository(directory, part("a", "missing"), part("b", "pass"));
-        Run run = repository.run("--prepare", "--install");
-        assertThat(run.out()).contains("frobnicator, install=true", "ready");
-        assertThat(run.exitCode()).isEqualTo(3);
+        Run run = repository.run("--prepare");
+        assertThat(run.out()).contains("frobnicator", "ready");
+        assertThat(run.exitCode()).isEqualTo(1);
         assertThat(repository.calls()).isEmpty();
-        assertThat(repository.run("--report").out()).contains("2 not run");
-    }
-
-    @Test
-    void resultsOfAnotherMachineMergeByCopying_onlyForTheSameCommit() throws Exception {
-        var repository = new FakeRepository(directory, part("a", "pass"), part("b", "pass"));
-        String commit = repository.commit();
-        repository.run("a");
-        repository.run("b", "--dir", directory.resolve("other").toString());
-        assertThat(repository.run("--report").exitCode()).isEqualTo(3);
-        Path results = repository.root.resolve(".release-check/results/" + commit);
-        Files.move(directory.resolve("other/results/" + commit + "/b"), results.resolve("b"));
-        assertThat(repository.run("--report").exitCode()).isZero();
-        assertThat(Pattern.compile("\\[log]\\((.*)\\)")
-                        .matcher(Files.readString(results.resolve("results.md")))
-                        .results())
-                .hasSize(2)
-                .allSatisfy(link ->
-                        assertThat(results.resolve(link.group(1))).content().startsWith("ok"));
-
-        Files.move(results, results.resolveSibling(repository.commit()));
-        assertThat(repository.run("--report").exitCode()).isEqualTo(2);
     }
 
     @Test
@@ -247,15 +141,7 @@ class ReleaseCheckTest {
     @Test
     void invalidArgumentIsNamed_andNothingRuns() throws Exception {
         var repository = new FakeRepository(directory, part("a", "pass"));
-        for (String line : List.of(
-                "a typo",
-                "--typo",
-                "--budget 77",
-                "--budget",
-                "--seed xyz",
-                "--commit typo",
-                "--since typo",
-                "--list --report")) {
+        for (String line : List.of("a typo", "--typo", "--seed", "--seed xyz", "--commit typo", "--list --prepare")) {
             Run run = repository.run(line.split(" "));
             assertThat(run.exitCode()).as(line).isEqualTo(2);
             assertThat(run.err()).contains(line.substring(line.indexOf(' ') + 1));

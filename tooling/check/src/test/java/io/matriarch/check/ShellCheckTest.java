@@ -20,9 +20,8 @@ class ShellCheckTest {
     void releaseScriptsHaveNoFindings() throws Exception {
         FakeRepository.requirePrograms("shellcheck");
         List<String> scripts = new ArrayList<>(List.of(
-                "dist/debian/deploy.sh",
                 "dist/debian/hosts.sh",
-                "dist/debian/two-years.sh",
+                "dist/debian/packages.sh",
                 "provision/src/main/resources/io/matriarch/provision/directory/backup.sh",
                 "cli/src/main/resources/io/matriarch/cli/completion/matriarch.bash",
                 "provision/src/main/resources/io/matriarch/provision/directory/setup.sh"));

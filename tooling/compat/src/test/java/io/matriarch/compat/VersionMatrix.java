@@ -17,7 +17,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs;
@@ -52,15 +51,7 @@ class VersionMatrix {
     static final Servers SERVERS = Servers.onDemand();
 
     static Stream<String> versions() {
-        return shard(List.of(System.getProperty("matrix.versions", ALL).split(",")));
-    }
-
-    /** With {@code -Dmatrix.shard=2/3}, returns every third case, starting with the second. */
-    private static Stream<String> shard(List<String> cases) {
-        String[] shard = System.getProperty("matrix.shard", "1/1").split("/");
-        return IntStream.range(0, cases.size())
-                .filter(i -> i % Integer.parseInt(shard[1]) + 1 == Integer.parseInt(shard[0]))
-                .mapToObj(cases::get);
+        return Stream.of(System.getProperty("matrix.versions", ALL).split(","));
     }
 
     static Stream<String> versionsWithDigests() {
@@ -78,7 +69,7 @@ class VersionMatrix {
                 "3.5.10 ours 3.9.5",
                 "ours 3.5.10 ours 3.9.5 ours",
                 "3.6.4 ours 3.7.2 3.8.4 ours");
-        return Boolean.parseBoolean(System.getProperty("matrix.mixes", "true")) ? shard(all) : Stream.of();
+        return Boolean.parseBoolean(System.getProperty("matrix.mixes", "true")) ? all.stream() : Stream.of();
     }
 
     @AfterAll

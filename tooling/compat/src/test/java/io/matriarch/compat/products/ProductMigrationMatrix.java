@@ -48,7 +48,7 @@ class ProductMigrationMatrix {
     void fourStepsAndBack_loseNoRecordAndNoSession() throws Exception {
         String name = System.getProperty("product.name", "");
         String libraries = System.getProperty("product.libraries", "");
-        assumeTrue(!name.isEmpty() && !libraries.isEmpty(), "run bin/release-check products, which downloads them");
+        assumeTrue(!name.isEmpty() && !libraries.isEmpty(), "run bin/release-check products-all, which downloads them");
         EnsembleProcess ensemble = SERVERS.start(name, Collections.nCopies(3, Flavor.APACHE));
         Path directory = ensemble.server(1).directory().resolveSibling("product");
         try (ProductProcesses processes = new ProductProcesses(Path.of(libraries), directory, List.of(SOLR_TIMEOUT));

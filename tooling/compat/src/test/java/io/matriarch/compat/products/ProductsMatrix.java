@@ -33,7 +33,7 @@ class ProductsMatrix {
     void productFailsOver_acceptsWrites_andKeepsAcknowledgedRecords() throws Exception {
         String name = System.getProperty("product.name", "");
         String libraries = System.getProperty("product.libraries", "");
-        assumeTrue(!name.isEmpty() && !libraries.isEmpty(), "run bin/release-check products, which downloads them");
+        assumeTrue(!name.isEmpty() && !libraries.isEmpty(), "run bin/release-check products-all, which downloads them");
         EnsembleProcess ensemble = SERVERS.start(name, Collections.nCopies(3, Servers.underTest()));
         Path directory = ensemble.server(1).directory().resolveSibling("product");
         try (ProductProcesses processes = new ProductProcesses(Path.of(libraries), directory, List.of())) {
