@@ -72,7 +72,7 @@ def check_public(name: str, address: str, host: str) -> None:
 
 def check_changelog(version: str) -> None:
     """The tarball contains the changelog and the README, which must not call a final version unreleased."""
-    heading = rf"(?mi)^## {re.escape(version)}(?!.*unreleased)( |$)"
+    heading = rf"(?mi)^## {re.escape(version)}(?!.*(?:un|not )released)( |$)"
     if "-" not in version and not re.search(heading, git("show", "HEAD:CHANGELOG.md")):
         raise UsageError(f"CHANGELOG.md does not list {version} as released. Commit a heading '## {version} (DATE)'.")
     if "-" not in version and f"Version {version} is not released" in git("show", "HEAD:README.md"):
