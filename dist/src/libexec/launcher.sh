@@ -70,7 +70,8 @@ find_java() {
     fi
     major=${major#1.}
     major=${major%%[!0-9]*}
-    [ "${major:-25}" -ge 25 ] || fail "$java is Java $major; Matriarch needs 25 or later: set JAVA_HOME to a newer runtime"
+    [ "${major:-25}" -ge 25 ] || fail "$java is Java $major; Matriarch needs 25 or later: set JAVA_HOME to a newer runtime." \
+        "For a service, set it in the unit or its file in /etc/default, and for zkServer.sh in java.env next to zoo.cfg."
 }
 
 configure_jvm() {

@@ -230,7 +230,7 @@ record AnnotatedMethods(Map<Method, LeaderOnly> guarded, Map<Method, ScheduledOn
             return "@Scheduled would also run it on every instance. Move the schedule to @ScheduledOnce.";
         }
         if (isAsync(type, method)) {
-            return "with @Async the work would outlive its run. Remove @Async: each job has its own thread.";
+            return "with @Async the work would outlive its run. Remove @Async: each run has its own thread.";
         }
         if (method.getReturnType() != void.class) {
             return "it returns " + method.getReturnType().getName() + ". Return void after the work is done.";

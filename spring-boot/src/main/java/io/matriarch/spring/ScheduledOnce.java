@@ -20,7 +20,7 @@ import java.lang.annotation.Target;
  * <p>{@code @EnableScheduling} is not required. Combining the annotation with {@code @Scheduled}, {@code @LeaderOnly} or {@code @Async} is
  * a startup error.
  *
- * <p>Each job has its own thread and its own election. A run that throws is logged and is not repeated. The rules for direct calls and
+ * <p>Each job has its own election, and each run a thread. A run that throws is logged and is not repeated. The rules for direct calls and
  * refreshes, and the differences from ShedLock, are in docs/reference/jobs.md.
  */
 @Documented

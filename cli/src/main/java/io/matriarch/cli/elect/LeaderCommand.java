@@ -18,6 +18,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** {@code matriarch leader}: shows the leader of an election and the waiting candidates. */
@@ -112,6 +113,11 @@ public final class LeaderCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
+        if (pathArgument.value() == null) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "PATH is missing: add the path of an election, or / to list all. In 0.3.0, it was /candidates.");
+        }
         path = pathArgument.required();
         LeaderSession.validate(spec, path, timeoutMillis);
         CandidateQueueReport report =

@@ -48,7 +48,7 @@ import picocli.CommandLine.Spec;
                     + " backup or the data directory of a Matriarch or ZooKeeper server, which may be running."
                     + " It changes nothing. It starts with a summary of the deletions and overwrites, each with the command that"
                     + " undoes it. Exit codes: 0 on"
-                    + " success, 1 if the history cannot be read, 2 for invalid arguments, or if nothing was found in a period with a gap.%n"
+                    + " success, 1 if the history cannot be read, 2 for invalid arguments, or if the period has a gap.%n"
         },
         footerHeading = "%nExamples:%n",
         footer = {

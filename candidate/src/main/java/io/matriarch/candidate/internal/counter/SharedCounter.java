@@ -189,7 +189,8 @@ public final class SharedCounter {
         versions.replace(path, known, found);
         session.warn("The counter at " + path
                 + " has lost additions, because it was deleted or the servers' data was restored or lost."
-                + " It continues from " + found.value() + ". Other sessions may have returned numbers again.");
+                + " It continues from " + found.value() + ". Other sessions may have returned numbers again."
+                + " To reset a counter, add the negative of its value.");
     }
 
     private CounterVersions.Version versionOf(BlockingRequests.Znode znode) {

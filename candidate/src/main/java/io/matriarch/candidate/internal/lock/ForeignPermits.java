@@ -129,7 +129,8 @@ final class ForeignPermits implements Rivals {
         } catch (KeeperException.RequestTimeoutException e) {
             permit.undo();
         } catch (KeeperException e) {
-            throw new IllegalStateException("listing " + root + ": " + ResultCodes.text(e.code()), e);
+            String fix = e.code() == Code.NOAUTH ? ". A semaphore needs READ on its own path." : "";
+            throw new IllegalStateException("listing " + root + ": " + ResultCodes.text(e.code()) + fix, e);
         }
     }
 
