@@ -3,7 +3,7 @@ package io.matriarch.candidate;
 import io.matriarch.candidate.internal.cache.MemberCache;
 
 /** Tracks the members under a path. Its state belongs to the session's thread. */
-public final class GroupWatch implements AutoCloseable, SessionCallbacks {
+public final class GroupWatch implements AutoCloseable {
     private final MemberCache cache;
 
     GroupWatch(MemberCache cache) {
@@ -14,35 +14,5 @@ public final class GroupWatch implements AutoCloseable, SessionCallbacks {
     @Override
     public void close() {
         cache.close();
-    }
-
-    @Override
-    public void connected(long sessionId, int timeoutMillis) {
-        cache.connected(sessionId, timeoutMillis);
-    }
-
-    @Override
-    public void disconnected() {
-        cache.disconnected();
-    }
-
-    @Override
-    public void expired() {
-        cache.expired();
-    }
-
-    @Override
-    public void closed() {
-        cache.closed();
-    }
-
-    @Override
-    public void openFailed(String what) {
-        cache.openFailed(what);
-    }
-
-    @Override
-    public void denied(String why) {
-        cache.denied(why);
     }
 }

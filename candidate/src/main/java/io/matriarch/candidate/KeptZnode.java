@@ -6,7 +6,7 @@ import io.matriarch.candidate.internal.discovery.ZnodeKeeper;
  * An ephemeral znode at a fixed path that is recreated after a session expiry or a deletion. If another session owns the path, this one
  * waits until that znode is gone. Thread-safe.
  */
-public final class KeptZnode implements AutoCloseable, SessionCallbacks {
+public final class KeptZnode implements AutoCloseable {
     private final ZnodeKeeper keeper;
 
     KeptZnode(ZnodeKeeper keeper) {
@@ -25,21 +25,6 @@ public final class KeptZnode implements AutoCloseable, SessionCallbacks {
      */
     public void publish(byte[] next) {
         keeper.publish(next);
-    }
-
-    @Override
-    public void connected(long sessionId, int timeoutMillis) {
-        keeper.connected(sessionId, timeoutMillis);
-    }
-
-    @Override
-    public void expired() {
-        keeper.expired();
-    }
-
-    @Override
-    public void closed() {
-        keeper.closed();
     }
 
     /** Deletes the znode in the background, as soon as the servers can be reached. Does not wait. */

@@ -18,7 +18,7 @@ import org.apache.zookeeper.data.Stat;
  * The cache has at most 32 reads in flight, so that lease renewals on the same session do not wait for it. It pauses while 10,000 events
  * are waiting for the listener.
  */
-public final class TreeWatch implements AutoCloseable, SessionCallbacks {
+public final class TreeWatch implements AutoCloseable {
     private final TreeCache cache;
 
     TreeWatch(TreeCache cache) {
@@ -51,25 +51,5 @@ public final class TreeWatch implements AutoCloseable, SessionCallbacks {
     @Override
     public void close() {
         cache.close();
-    }
-
-    @Override
-    public void connected(long sessionId, int timeoutMillis) {
-        cache.connected(sessionId, timeoutMillis);
-    }
-
-    @Override
-    public void disconnected() {
-        cache.disconnected();
-    }
-
-    @Override
-    public void expired() {
-        cache.expired();
-    }
-
-    @Override
-    public void closed() {
-        cache.closed();
     }
 }
