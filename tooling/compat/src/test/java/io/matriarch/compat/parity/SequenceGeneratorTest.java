@@ -81,7 +81,7 @@ class SequenceGeneratorTest {
                 .contains(true, false);
     }
 
-    /** At one in twelve, the 40 sequences of a release check lack the pattern in 3 % of the runs. */
+    /** At one in twelve, a long run of 40 sequences lacks the pattern in 3 % of the runs. */
     @Test
     void removedIdsOftenReturnEmpty_whileAVoterIsDead() {
         Pattern regrow = Pattern.compile("zoo\\.cfg:.*shrink.*; die\\S* \\+ grow\\(disk=new");

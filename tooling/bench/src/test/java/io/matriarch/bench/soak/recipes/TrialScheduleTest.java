@@ -65,9 +65,9 @@ class TrialScheduleTest {
             private int remaining = trials;
 
             @Override
-            public void runNext() throws InterruptedException {
+            public void runNext() {
                 started.append(name);
-                clock.sleep(Duration.ofSeconds(30));
+                nowNanos += Duration.ofSeconds(30).toNanos();
                 remaining--;
             }
 
