@@ -1,6 +1,7 @@
 package io.matriarch.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.matriarch.harness.client.RawSession;
 import io.matriarch.junit.VerifyTier;
@@ -16,8 +17,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
@@ -42,10 +45,14 @@ class HangingDiskTest {
 
     private final BlockingFileSystem disk = new BlockingFileSystem();
     private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final ScheduledExecutorService ticker = Executors.newSingleThreadScheduledExecutor();
+    private long lastRunNanos = System.nanoTime();
+    private long longestPauseNanos;
     private MatriarchServer server;
 
     @BeforeEach
     void start() throws Exception {
+        var _ = ticker.scheduleWithFixedDelay(this::notePause, 0, 50, TimeUnit.MILLISECONDS);
         ServerConfig config = ServerConfig.builder()
                 .dataDir(dir)
                 .clientAddress("127.0.0.1", 0)
@@ -60,6 +67,7 @@ class HangingDiskTest {
         disk.letGo();
         server.kill();
         threads.shutdownNow();
+        ticker.shutdownNow();
     }
 
     @Test
@@ -80,14 +88,30 @@ class HangingDiskTest {
         disk.awaitForce();
         CompletableFuture<Void> hang =
                 new CompletableFuture<Void>().completeOnTimeout(null, 3 * SESSION_MILLIS, TimeUnit.MILLISECONDS);
-        CompletableFuture.anyOf(hang, quiet, moving).join();
-        assertThat(quiet).isNotDone();
-        assertThat(moving).isNotDone();
-        disk.letGo();
-        writes.forEach(CompletableFuture::join);
-        isOver.set(true);
-        quiet.join();
-        moving.join();
+        try {
+            CompletableFuture.anyOf(hang, quiet, moving).join();
+            assertThat(quiet).isNotDone();
+            assertThat(moving).isNotDone();
+            disk.letGo();
+            writes.forEach(CompletableFuture::join);
+            isOver.set(true);
+            quiet.join();
+            moving.join();
+        } catch (CompletionException e) {
+            long pauseMillis = Duration.ofNanos(notePause()).toMillis();
+            assumeTrue(
+                    pauseMillis < SESSION_MILLIS / 2,
+                    "The clients could not ping: this JVM paused for " + pauseMillis + " ms");
+            throw e;
+        }
+    }
+
+    /** Returns the longest time between two calls. A pause of the JVM stops the clients too, so their sessions rightly expire. */
+    private synchronized long notePause() {
+        long nowNanos = System.nanoTime();
+        longestPauseNanos = Math.max(longestPauseNanos, nowNanos - lastRunNanos);
+        lastRunNanos = nowNanos;
+        return longestPauseNanos;
     }
 
     /** Creates an ephemeral znode, and then asks for it until all is over, perhaps each time over another connection. */
