@@ -120,8 +120,8 @@ final class EnduranceReport implements ScenarioReport {
         out.println();
     }
 
-    void addBoundedFiles(String subject, Map<String, Long> bytes) {
-        summary.withObjectProperty("boundedFileBytes").set(subject, json.valueToTree(bytes));
+    void addLimitedFiles(String subject, Map<String, Long> usage) {
+        summary.withObjectProperty("limitedFiles").set(subject, json.valueToTree(usage));
     }
 
     void fail(Exception cause) {

@@ -43,7 +43,7 @@ final class EnduranceRun {
             report.fail(e);
         }
         for (Subject subject : subjects) {
-            report.addBoundedFiles(subject.name, FileUsage.of(subject.home).bounded());
+            report.addLimitedFiles(subject.name, FileUsage.of(subject.home).limited());
             Path logs = Files.createDirectories(settings.output().resolve(subject.name.replace(' ', '-')));
             for (Path log : subject.logFiles()) {
                 Files.write(logs.resolve(log.getFileName()), Files.readAllBytes(log));

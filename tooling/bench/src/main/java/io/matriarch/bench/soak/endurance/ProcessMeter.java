@@ -10,6 +10,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -23,10 +24,13 @@ final class ProcessMeter {
     /** The serial collector removes all dead objects only in every fourth full collection. */
     private static final int SERIAL_COLLECTIONS = 4;
 
-    private static final String HANDSHAKE_THREAD = "matriarch-tls-N";
-    private static final long HANDSHAKE_POOL_SIZE = 4;
+    private static final String HANDSHAKE_THREAD = "matriarch-tls";
+
+    /** The limit of DISK-15. */
+    private static final int MAX_HELD_LOGS = 32;
+
     private static final Pattern SERVER_DATA_FILE =
-            Pattern.compile(".*/ensemble/local/.*/version-2/(log|snapshot)\\.\\p{XDigit}+");
+            Pattern.compile(".*/ensemble/local/.*/version-2/(log|snapshot)\\.(\\p{XDigit}+)");
 
     private ProcessMeter() {}
 
@@ -48,16 +52,8 @@ final class ProcessMeter {
         Map<Measure, Map<String, Long>> measures = new EnumMap<>(Measure.class);
         measures.put(Measure.LIVE_HEAP, liveHeap(output));
         measures.put(Measure.RESIDENT_MEMORY, residentOutsideHeap(process, output));
-        measures.put(
-                Measure.THREADS,
-                threads(names(
-                        process.resolve("task"),
-                        task -> Files.readString(task.resolve("comm")).strip())));
-        measures.put(
-                Measure.DESCRIPTORS,
-                descriptors(names(
-                        process.resolve("fd"),
-                        link -> Files.readSymbolicLink(link).toString())));
+        measures.put(Measure.THREADS, count(awaitIdleThreads(process)));
+        measures.put(Measure.DESCRIPTORS, count(withoutHeldFiles(awaitIdleDescriptors(process))));
         return measures;
     }
 
@@ -98,21 +94,51 @@ final class ProcessMeter {
         return bytes;
     }
 
-    /** Servers refresh their TLS sessions with each other at times, so the pool for that counts only beyond its size. */
-    static Map<String, Long> threads(List<String> names) {
-        Map<String, Long> counts = count(names);
-        counts.computeIfPresent(HANDSHAKE_THREAD, (name, count) -> Math.max(0, count - HANDSHAKE_POOL_SIZE));
-        return counts;
+    /**
+     * An idle server refreshes its TLS sessions with the other voters at growing intervals. Each refresh starts handshake threads, which
+     * must exit after 5 s.
+     */
+    private static List<String> awaitIdleThreads(Path process) {
+        return awaitNames(
+                "the TLS handshake threads have exited",
+                process.resolve("task"),
+                task -> Files.readString(task.resolve("comm")).strip(),
+                threads -> threads.stream().noneMatch(name -> name.startsWith(HANDSHAKE_THREAD)));
     }
 
-    /**
-     * A server keeps its last snapshot and each later log open (DISK-15), so the first descriptor of such a file does not count. A leaked
-     * one counts as soon as the purge has deleted its file.
-     */
-    static Map<String, Long> descriptors(List<String> targets) {
-        List<String> counted = new ArrayList<>(targets);
-        targets.stream().filter(SERVER_DATA_FILE.asMatchPredicate()).distinct().forEach(counted::remove);
-        return count(counted);
+    /** A scrub or a learner's synchronization reads other data files for a while. */
+    private static List<String> awaitIdleDescriptors(Path process) {
+        return awaitNames(
+                "only the data files that a restart needs are open",
+                process.resolve("fd"),
+                link -> Files.readSymbolicLink(link).toString(),
+                ProcessMeter::holdsOnlyNeededFiles);
+    }
+
+    /** Returns whether the open data files are one snapshot, the log that it ends in, and later logs up to the limit (DISK-15). */
+    static boolean holdsOnlyNeededFiles(List<String> targets) {
+        List<Long> snapshots = openZxids(targets, "snapshot");
+        List<Long> logs = openZxids(targets, "log");
+        long base = snapshots.isEmpty() ? -1 : snapshots.getFirst();
+        return snapshots.size() <= 1
+                && logs.size() <= MAX_HELD_LOGS
+                && logs.stream().filter(first -> first <= base).count() <= 1;
+    }
+
+    private static List<Long> openZxids(List<String> targets, String kind) {
+        return targets.stream()
+                .distinct()
+                .map(SERVER_DATA_FILE::matcher)
+                .filter(file -> file.matches() && file.group(1).equals(kind))
+                .map(file -> Long.parseLong(file.group(2), 16))
+                .toList();
+    }
+
+    /** Removes the descriptors that {@link #holdsOnlyNeededFiles} has checked. A second one of a file, or one of a deleted file, stays. */
+    static List<String> withoutHeldFiles(List<String> targets) {
+        List<String> others = new ArrayList<>(targets);
+        targets.stream().filter(SERVER_DATA_FILE.asMatchPredicate()).distinct().forEach(others::remove);
+        return others;
     }
 
     private static Map<String, Long> count(List<String> names) {
@@ -123,6 +149,21 @@ final class ProcessMeter {
 
     private interface Naming {
         String nameOf(Path entry) throws IOException;
+    }
+
+    /** Returns the first listing of {@code directory} that meets the expectation. A timeout reports the last listing. */
+    private static List<String> awaitNames(
+            String expectation, Path directory, Naming naming, Predicate<List<String>> isMet) {
+        List<String> accepted = new ArrayList<>();
+        Checks.await(expectation, () -> {
+            List<String> names = names(directory, naming);
+            if (!isMet.test(names)) {
+                throw new IOException(directory + " lists " + names);
+            }
+            accepted.addAll(names);
+            return true;
+        });
+        return accepted;
     }
 
     private static List<String> names(Path directory, Naming naming) throws IOException {

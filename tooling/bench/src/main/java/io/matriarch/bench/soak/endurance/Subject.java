@@ -69,7 +69,9 @@ final class Subject {
         Map<String, Long> logged = logLines();
         sample.put(Measure.LOG_LINES, difference(loggedSoFar, logged));
         loggedSoFar = logged;
-        sample.put(Measure.FILES, FileUsage.of(home).counted());
+        FileUsage files = FileUsage.of(home);
+        Checks.require(files.violations().isEmpty(), "the files of %s exceed a limit: %s", name, files.violations());
+        sample.put(Measure.FILES, files.counted());
         if (!isWarmUp) {
             samples.add(sample);
         }

@@ -31,11 +31,37 @@ class FileUsageTest {
     }
 
     @Test
-    void aBoundedFile_countsOnlyBeyondItsBound() throws IOException {
-        long before = countedAfterWriting("data/election-journal/journal.jsonl", 4 << 20);
-        assertThat(countedAfterWriting("data/election-journal/journal.1.jsonl", 4 << 20))
+    void aLimitedFile_mayFill_butNotExceedItsLimit() throws IOException {
+        long before = countedAfterWriting("data/session-record/sessions.txt", 8 << 20);
+        assertThat(countedAfterWriting("data/session-record/sessions.1.txt", 8 << 20))
                 .isEqualTo(before);
-        assertThat(countedAfterWriting("data/election-journal/journal.2.jsonl", 1 << 20))
-                .isGreaterThan(before);
+        assertThat(FileUsage.of(home).violations()).isEmpty();
+
+        countedAfterWriting("data/session-record/sessions.txt", (8 << 20) + 1);
+        assertThat(FileUsage.of(home).violations()).singleElement().asString().contains("session_record_bytes");
+        assertThat(countedAfterWriting("data/session-record/sessions.2.txt", 0)).isGreaterThan(before);
+    }
+
+    @Test
+    void eachKindOfCopy_hasItsOwnLimit() throws IOException {
+        for (int number = 1; number <= 100; number++) {
+            Files.createDirectories(home.resolve("data/version-2/former.trunc." + number));
+        }
+        Files.createDirectories(home.resolve("data/version-2/former.snap.1"));
+        assertThat(FileUsage.of(home).violations()).isEmpty();
+
+        Files.createDirectories(home.resolve("data/version-2/former.trunc.101"));
+        assertThat(FileUsage.of(home).violations()).singleElement().asString().contains("copies_trunc", "101");
+    }
+
+    @Test
+    void theMarkersOfABackup_mayGrowOnlyWithItsFiles() throws IOException {
+        for (int zxid = 1; zxid <= 4; zxid++) {
+            countedAfterWriting("data/version-2/complete." + zxid, 0);
+        }
+        assertThat(FileUsage.of(home).violations()).singleElement().asString().contains("backup_markers");
+
+        countedAfterWriting("data/version-2/log.1", 0);
+        assertThat(FileUsage.of(home).violations()).isEmpty();
     }
 }
