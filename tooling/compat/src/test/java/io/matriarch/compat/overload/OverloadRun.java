@@ -26,9 +26,12 @@ import java.util.stream.LongStream;
  * it on an idle machine.
  *
  * <p>{@code --dir} holds {@code results.jsonl}, and the servers' log for each seed with a finding. Parallel runs need separate directories.
- * A tmpfs is fastest, and needs 1.5 GB per server. A seed does not fix the scheduling of threads. Servers are reused until a seed is
- * aborted, so include the preceding seeds if a failure does not repeat. To see what filled a heap, add
+ * A tmpfs is fastest, and needs 1.5 GB per server. A seed does not fix the scheduling of threads. To see what filled a heap, add
  * {@code --jvm-flags '-Xlog:gc+classhisto*=trace:file=heap-%p.txt'}.
+ *
+ * <p>Each seed gets freshly started servers, which are the slowest, because the JVM has not compiled their code yet. With
+ * {@code --reuse yes}, the servers run until a seed is aborted. That shows what one load leaves behind for the next. With a repeated seed,
+ * such as {@code --seeds 17,17,17}, it also shows how much of a latency is due to the start.
  */
 public final class OverloadRun {
     private static final String USAGE = """
@@ -43,6 +46,7 @@ public final class OverloadRun {
               --control FILE        the results.jsonl of a run on ZooKeeper
               --deadline SECONDS    the longest wait for a response, up to 99 (default 20)
               --full-trees yes|no   run the seeds that write until the server rejects them (default: no on ZooKeeper, which dies)
+              --reuse yes|no        keep the servers for the next seed (default no)
               --jvm-flags FLAGS     additional flags for the servers, separated by spaces
             Exit code: 0 if all seeds pass, 1 if one fails, 2 for invalid input, 3 if a seed was starved or needs a control.""";
 
@@ -58,6 +62,8 @@ public final class OverloadRun {
             "--deadline",
             "[1-9]\\d?",
             "--full-trees",
+            "yes|no",
+            "--reuse",
             "yes|no",
             "--jvm-flags",
             "-.+");
@@ -105,6 +111,7 @@ public final class OverloadRun {
         Duration deadline = Duration.ofSeconds(Integer.parseInt(options.getOrDefault("--deadline", "20")));
         boolean runsFullTrees =
                 options.getOrDefault("--full-trees", isControl ? "no" : "yes").equals("yes");
+        boolean reusesServers = options.getOrDefault("--reuse", "no").equals("yes");
         List<String> flags = options.containsKey("--jvm-flags")
                 ? List.of(options.get("--jvm-flags").split(" +"))
                 : List.of();
@@ -116,6 +123,9 @@ public final class OverloadRun {
                     continue;
                 }
                 SeedResult result = new Trial(scenario, servers, deadline).run();
+                if (!reusesServers) {
+                    servers.close();
+                }
                 LargeClose close = result.largeClose();
                 if (close != null && result.hasLateClose() && !isControl) {
                     result = result.with(close.withControl(scenario, directory.resolve("control"), count, deadline));

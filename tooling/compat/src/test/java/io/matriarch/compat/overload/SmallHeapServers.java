@@ -63,7 +63,6 @@ final class SmallHeapServers implements AutoCloseable {
                 .withSetting("preAllocSize", "4096")
                 .withSetting("maxSessionTimeout", Integer.toString(MAX_SESSION_MILLIS))
                 .withJvmFlag("-Dzookeeper.extendedTypesEnabled=true")
-                .withJvmFlag(Flavor.MATRIARCH, "-Dmatriarch.rehearsal=false")
                 .withJvmFlag(Flavor.APACHE, "-XX:+ExitOnOutOfMemoryError")
                 // ZooKeeper is restarted too often to gain from the optimizing compiler.
                 .withJvmFlag(Flavor.APACHE, "-XX:TieredStopAtLevel=1");
