@@ -220,11 +220,12 @@ soaks() {
     soak recipes --seed "$1" --for "$3"
 }
 
-# The recipes finish all their trials within these budgets.
 long_soaks() {
     need_languages
     soak --seed "$1" --for 10m --story --examples python,go,node --processes 6
-    soaks "$1" 10m 40m 40m
+    soak --seed "$1" --for 10m --story
+    soak recipes --seed "$1" --flavor apache
+    soak recipes --seed "$1"
 }
 
 # endurance [OPTION...]: a year's events on the tarball.

@@ -46,13 +46,12 @@ class HangingDiskTest {
     private final BlockingFileSystem disk = new BlockingFileSystem();
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final ScheduledExecutorService ticker = Executors.newSingleThreadScheduledExecutor();
-    private long lastRunNanos = System.nanoTime();
+    private long lastRunNanos;
     private long longestPauseNanos;
     private MatriarchServer server;
 
     @BeforeEach
     void start() throws Exception {
-        var _ = ticker.scheduleWithFixedDelay(this::notePause, 0, 50, TimeUnit.MILLISECONDS);
         ServerConfig config = ServerConfig.builder()
                 .dataDir(dir)
                 .clientAddress("127.0.0.1", 0)
@@ -76,6 +75,8 @@ class HangingDiskTest {
         for (int i = 0; i < WRITERS; i++) {
             writers.add(RawSession.open(server.clientPort(), LONG_SESSION_MILLIS));
         }
+        lastRunNanos = System.nanoTime();
+        var _ = ticker.scheduleWithFixedDelay(this::notePause, 0, 50, TimeUnit.MILLISECONDS);
         AtomicBoolean isOver = new AtomicBoolean();
         CompletableFuture<Void> quiet = live("/quiet", isOver, false);
         CompletableFuture<Void> moving = live("/moving", isOver, true);

@@ -29,14 +29,12 @@ final class PartRunner {
     private static final int GRACE_DIVISOR = 120;
 
     private final Options options;
-    private final String commit;
     private final Checkout checkout;
     private final PrintStream progress;
     private final BooleanSupplier isCanceled;
 
     PartRunner(Options options, Git repository, String commit, PrintStream progress, BooleanSupplier isCanceled) {
         this.options = options;
-        this.commit = commit;
         this.checkout = new Checkout(repository, commit, options.directory);
         this.progress = progress;
         this.isCanceled = isCanceled;

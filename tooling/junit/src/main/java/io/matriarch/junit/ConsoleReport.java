@@ -57,7 +57,7 @@ final class ConsoleReport implements TestExecutionListener {
         } else if (result.getStatus() == TestExecutionResult.Status.FAILED) {
             StringWriter trace = new StringWriter();
             result.getThrowable().ifPresent(failure -> failure.printStackTrace(new PrintWriter(trace)));
-            // bin/release-check looks for Surefire's marker. One call keeps the lines of parallel JVMs apart.
+            // The marker is Surefire's, for which users search. One call keeps the lines of parallel JVMs apart.
             console.println("[ERROR] " + name(test) + " <<< FAILURE!\n" + trace + "Output during the test, from "
                     + output.path() + ":\n" + output.since(start == null ? 0 : start));
         }

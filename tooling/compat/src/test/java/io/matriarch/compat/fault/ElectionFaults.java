@@ -38,8 +38,9 @@ class ElectionFaults {
     private static void isFlat(ElectionsInARow row) {
         System.out.println(row);
         List<Footprint> all = row.footprints();
-        Footprint first = Footprint.least(all.subList(0, Math.min(MEASURES, all.size())));
-        Footprint last = Footprint.least(all.subList(Math.max(0, all.size() - MEASURES), all.size()));
+        assertThat(all).as("measurements; too few elections compare nothing").hasSizeGreaterThanOrEqualTo(2 * MEASURES);
+        Footprint first = Footprint.least(all.subList(0, MEASURES));
+        Footprint last = Footprint.least(all.subList(all.size() - MEASURES, all.size()));
         assertThat(last.heapBytes()).as("heap").isLessThan(first.heapBytes() + SLACK_BYTES);
         assertThat(last.directBytes()).as("direct memory").isLessThan(first.directBytes() + SLACK_BYTES);
         assertThat(last.threads()).as("threads").isLessThanOrEqualTo(first.threads() + SLACK_THREADS);

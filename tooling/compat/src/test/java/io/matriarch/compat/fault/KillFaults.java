@@ -51,6 +51,7 @@ class KillFaults {
     }
 
     private static void isFlat(List<ProcessFootprint> footprints) {
+        assertThat(footprints).as("measurements; too few kills compare nothing").hasSizeGreaterThan(1);
         ProcessFootprint first = footprints.get(0);
         ProcessFootprint last = footprints.get(footprints.size() - 1);
         assertThat(last.liveBytes()).as("heap").isLessThan(first.liveBytes() + SLACK_BYTES);
