@@ -47,13 +47,24 @@ final class DesignatedLeader implements Role {
     @Override
     public void enter(Now now) {
         if (!leader.equals(zab.self())) {
-            connector = preparation.connector(leader);
+            join();
         } else if (zab.membership().isVoter()) {
             Leading leading = new Leading(zab, election, decision(), List.of(), preparation.learners(), now.nanos());
             next = new Next.Become(leading, reason);
         } else {
             preparation.abandon("this server is not a voter");
             next = new Next.Look("this server was designated as leader but is not a voter");
+        }
+    }
+
+    /** The members differ while zoo.cfg is changed on one server after another, so this server may have no address for the successor. */
+    private void join() {
+        if (zab.membership().committed().member(leader) == null
+                && zab.membership().lastSeen().member(leader) == null) {
+            preparation.abandon("server " + leader + " is not a member");
+            next = new Next.Look("server " + leader + " was designated as leader but is not a member");
+        } else {
+            connector = preparation.connector(leader);
         }
     }
 

@@ -74,6 +74,15 @@ class DesignatedLeaderTest {
         assertThat(one.toldTo(3)).containsOnly("LOOKING (1, (1,2), 2)");
     }
 
+    /** In a rolling removal of server 4, the leader is the last server whose zoo.cfg still lists it. */
+    @Test
+    void aSuccessorThatIsNotAMemberHereStartsAnElectionAtOnce() {
+        announce(4);
+        designate(4);
+        assertThat(one.toldTo(2)).containsOnly("LOOKING (1, (1,2), 2)");
+        assertThat(one.effects(Effect.ConnectToLeader.class)).isEmpty();
+    }
+
     @Test
     void aStopClosesTheConnectionToTheSuccessor() {
         designate(2);
