@@ -276,11 +276,15 @@ fault_generator() {
     tar -xzf dist/target/matriarch-*.tar.gz -C "$work/matriarch" --strip-components 1
 }
 
-# parity SEED TIME: the tarball against ZooKeeper.
+# parity SEED TIME: the tarball against ZooKeeper. A sequence that was starved by another one then continues alone.
 parity() {
+    local status=0 starved run=(tooling/compat/src/trial/parity.sh run --matriarch "$work/matriarch/bin/matriarch")
+    run+=(--dir "$CHECK_OUTPUT/parity" --shrink-minutes 4)
     fault_generator
-    conclusive tooling/compat/src/trial/parity.sh run --matriarch "$work/matriarch/bin/matriarch" --dir "$CHECK_OUTPUT/parity" \
-        --seeds "$1+1000" --for "$2" --jobs 3 --shrink-minutes 8
+    logged "${run[@]}" --seeds "$1+1000" --for "$2" --jobs 2 | tee "$work/parity.txt" || status=$?
+    starved=$(sed -n 's/^seed-\([0-9]*\) matriarch INCONCLUSIVE.*/\1/p' "$work/parity.txt" | sort -u | paste -sd,)
+    [ $status = 3 ] && [ -n "$starved" ] || return $status
+    conclusive "${run[@]}" --seeds "$starved" --jobs 1
 }
 
 # verdicts OPTION...: the tarball's reporting commands against the facts.
