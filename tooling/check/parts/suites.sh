@@ -276,7 +276,7 @@ fault_generator() {
     tar -xzf dist/target/matriarch-*.tar.gz -C "$work/matriarch" --strip-components 1
 }
 
-# parity SEED TIME: the tarball against ZooKeeper. A sequence that was starved by another one then continues alone.
+# parity SEED TIME: the tarball against ZooKeeper. An inconclusive sequence then repeats, alone, its trials that were starved or had no result.
 parity() {
     local status=0 starved run=(tooling/compat/src/trial/parity.sh run --matriarch "$work/matriarch/bin/matriarch")
     run+=(--dir "$CHECK_OUTPUT/parity" --shrink-minutes 4)
@@ -284,6 +284,7 @@ parity() {
     logged "${run[@]}" --seeds "$1+1000" --for "$2" --jobs 2 | tee "$work/parity.txt" || status=$?
     starved=$(sed -n 's/^seed-\([0-9]*\) matriarch INCONCLUSIVE.*/\1/p' "$work/parity.txt" | sort -u | paste -sd,)
     [ $status = 3 ] && [ -n "$starved" ] || return $status
+    cp -a "$CHECK_OUTPUT/parity" "$CHECK_OUTPUT/parity-first"
     conclusive "${run[@]}" --seeds "$starved" --jobs 1
 }
 

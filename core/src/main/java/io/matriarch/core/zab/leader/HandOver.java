@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  *                                        <--    TRANSFER prepared
  * holds new requests until all is committed
  * TRANSFER go N                          -->    N leads, the others join it (core.peer.DesignatedLeader);
- *                                               voters reserve the next epoch for N on disk (Epochs.keepFor)
+ *                                               voters reserve the next epoch for N on disk (Epochs.reserveFor)
  * stops responding and proposing
  * once they have left, reserves the epoch and joins N
  * }</pre>
