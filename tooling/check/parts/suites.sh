@@ -276,7 +276,7 @@ fault_generator() {
     tar -xzf dist/target/matriarch-*.tar.gz -C "$work/matriarch" --strip-components 1
 }
 
-# parity SEED TIME: the tarball against ZooKeeper. An inconclusive sequence then repeats, alone, its trials that were starved or had no result.
+# parity SEED TIME: the tarball against ZooKeeper. An inconclusive sequence repeats, alone, the trials that were starved or had no result.
 parity() {
     local status=0 starved run=(tooling/compat/src/trial/parity.sh run --matriarch "$work/matriarch/bin/matriarch")
     run+=(--dir "$CHECK_OUTPUT/parity" --shrink-minutes 4)

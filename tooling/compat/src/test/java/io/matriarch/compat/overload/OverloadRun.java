@@ -124,7 +124,7 @@ public final class OverloadRun {
                 }
                 SeedResult result = new Trial(scenario, servers, deadline).run();
                 if (!reusesServers) {
-                    servers.close();
+                    servers.discard();
                 }
                 LargeClose close = result.largeClose();
                 if (close != null && result.hasLateClose() && !isControl) {

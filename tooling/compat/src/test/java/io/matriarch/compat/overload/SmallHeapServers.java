@@ -164,9 +164,13 @@ final class SmallHeapServers implements AutoCloseable {
         }
     }
 
-    /** Kills the servers and deletes their data. */
     @Override
-    public synchronized void close() throws IOException {
+    public void close() throws IOException {
+        discard();
+    }
+
+    /** Kills the servers and deletes their data. The next trial starts new ones. */
+    synchronized void discard() throws IOException {
         running.forEach(ServerProcess::signalKill);
         running.forEach(ServerProcess::close);
         running = List.of();

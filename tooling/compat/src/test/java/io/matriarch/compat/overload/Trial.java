@@ -291,7 +291,7 @@ final class Trial {
 
     private void cleanUp() throws IOException, InterruptedException {
         if (isAborted) {
-            servers.close();
+            servers.discard();
             startClosers();
         } else {
             awaitAll(background);
