@@ -222,8 +222,8 @@ public final class CandidacyBuilder {
 
     /**
      * Called when the task, or the listener with {@link CandidacyEvent.SteppedDown}, has not returned although another candidate may
-     * lead from now on: a quarter of the session timeout after the leadership ended. The last means, such as halting the
-     * process. Runs on a thread of its own.
+     * lead from now on. That is three quarters of the session timeout after the last confirmation of the leadership was sent. The
+     * callback runs on its own thread, and may halt the process.
      */
     public CandidacyBuilder overrun(Consumer<Leadership> callback) {
         options.overrun(callback);

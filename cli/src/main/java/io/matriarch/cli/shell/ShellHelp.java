@@ -63,7 +63,7 @@ final class ShellHelp {
               unreadable subtree, for ls -R -w, and for a leaf without the DELETE permission.
               The output, the exit codes and the required permissions are the same.
 
-              With standard requests, deleteall is not atomic, and -b limits its requests in flight.
+              With standard requests, deleteall is not atomic, and -b limits the size of its transactions.
               It prints its progress to standard error. An unreadable znode can stop it midway.
               It reads about 128 KB of names at a time. ZooKeeper sends all children, up to 64 MB.
               It deletes the leaves of a very wide znode unread, so their own ACLs do not matter.

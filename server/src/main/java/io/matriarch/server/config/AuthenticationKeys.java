@@ -70,7 +70,7 @@ final class AuthenticationKeys {
     static final Key<String> SUPER_DIGEST = SECTION.text("DigestAuthenticationProvider.superDigest", "")
             .secret()
             .doc("This defines a superuser, who bypasses all ACLs. The value is `super:` followed by the"
-                    + " [digest](../guide/security.md#acls).")
+                    + " [digest](../guide/authentication.md#digest-and-the-superuser).")
             .explain("a client with this user's password is a superuser", "no digest superuser is configured");
     static final Key<String> AUTH_PROVIDER = SECTION.text("authProvider.", "")
             .protective()
