@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.matriarch.harness.process.ChildProcess;
 import io.matriarch.harness.process.ProcessCommand;
 import io.matriarch.junit.VerifyTier;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Timeout;
@@ -19,10 +20,9 @@ class KeepAliveTest extends TwoSessions {
         private Service() {}
 
         public static void main(String[] args) {
-            Thread main = Thread.currentThread();
             ElectionSession session = ElectionSession.builder(args[0]).start();
             CandidacyBuilder.Task work = leadership -> {
-                main.join();
+                System.in.readAllBytes();
                 System.out.println("working");
                 new Thread(session::close).start();
             };
@@ -38,11 +38,13 @@ class KeepAliveTest extends TwoSessions {
 
     @ParameterizedTest
     @ValueSource(strings = {"task", "share", "job"})
-    void work_keepsTheJvmRunning_untilItsSessionIsClosed(String kind) {
+    void work_keepsTheJvmRunning_untilItsSessionIsClosed(String kind) throws IOException {
         try (ChildProcess service = ProcessCommand.java(
                         Service.class, "-XX:TieredStopAtLevel=1", "-Dmatriarch.witness=none")
                 .arguments(server.address(), kind)
                 .start()) {
+            service.awaitLine("main has returned");
+            service.input().close();
             service.awaitLine("working");
             assertThat(service.awaitExit()).isZero();
         }

@@ -1,5 +1,6 @@
 package io.matriarch.candidate.internal.concurrent;
 
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -9,8 +10,11 @@ import java.util.concurrent.CompletableFuture;
 public final class KeepAlive {
     private static final Object LOCK = new Object();
 
+    /** The callback of a close that was the last statement of main can run after main has returned. */
+    private static final Duration LAST_CLOSE = Duration.ofSeconds(1);
+
     private static int holders;
-    private static CompletableFuture<Void> released = CompletableFuture.completedFuture(null);
+    private static Runnable end = () -> {};
 
     private KeepAlive() {}
 
@@ -18,19 +22,41 @@ public final class KeepAlive {
     public static void until(CompletableFuture<?> closed) {
         synchronized (LOCK) {
             if (holders++ == 0) {
-                released = new CompletableFuture<>();
-                Thread thread = new Thread(released::join, "matriarch-keep-alive");
+                Thread starter = Thread.currentThread();
+                CompletableFuture<Void> released = new CompletableFuture<>();
+                Thread thread = new Thread(() -> hold(starter, released), "matriarch-keep-alive");
                 thread.setDaemon(false);
                 thread.start();
+                end = () -> {
+                    released.complete(null);
+                    thread.interrupt();
+                };
             }
         }
         CompletableFuture<?> _ = closed.whenComplete((result, failure) -> release());
     }
 
+    private static void hold(Thread starter, CompletableFuture<Void> released) {
+        if (starter.getName().equals("main")) {
+            try {
+                starter.join();
+                Thread.sleep(LAST_CLOSE);
+                System.getLogger("io.matriarch.candidate")
+                        .log(
+                                System.Logger.Level.INFO,
+                                "main has returned. The JVM keeps running until its jobs, shares and candidacies, or their"
+                                        + " session, are closed.");
+            } catch (InterruptedException _) {
+                // Everything is closed, or a foreign interrupt, which must not end the JVM.
+            }
+        }
+        released.join();
+    }
+
     private static void release() {
         synchronized (LOCK) {
             if (--holders == 0) {
-                released.complete(null);
+                end.run();
             }
         }
     }
