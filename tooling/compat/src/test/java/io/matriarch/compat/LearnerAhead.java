@@ -72,6 +72,9 @@ final class LearnerAhead {
 
             ensemble.witness().kill();
             ensemble.witness().startAs(learner);
+            // Server 3 stays down until then. Otherwise it can elect server 1, which would cut a remaining tail in
+            // time.
+            ensemble.witness().awaitServing(GatedEnsemble.BOUND);
             ensemble.startAll();
             ensemble.awaitServing();
             ensemble.requireSameTrees();
