@@ -31,6 +31,9 @@ public final class SequenceGenerator {
             "standalone",
             "unlist");
 
+    /** This many consecutive seeds make each mistake once. */
+    public static final int MISTAKES_PERIOD = MISTAKES.size();
+
     /** Has no common divisor with the number of mistakes, so that each mistake occurs with and without ordinary steps. */
     private static final int ORDINARY_STEPS_PERIOD = 4;
 

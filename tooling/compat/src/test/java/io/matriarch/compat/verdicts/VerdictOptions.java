@@ -19,7 +19,8 @@ record VerdictOptions(Path launcher, long seed, Duration budget, List<EventSeque
             Usage: verdicts.sh --matriarch FILE [OPTION...]
               --matriarch FILE  bin/matriarch of an unpacked tarball, for the servers and the commands
               --seed N          the first seed; each further sequence takes the next one (default 1)
-              --for TIME        starts no further step of a seed after this time, such as 90s or 20m (default 20m)
+              --for TIME        starts no further step after this time, such as 90s or 20m (default 20m); the first
+                                nine seeds, one for each mistake, always run to their end
               --sequence TEXT   runs a printed sequence to its end, instead of the seeds; can be repeated
               --dir DIRECTORY   for the logs and the output of each call (default target/verdicts)
             Exit code: 0 if no verdict is contradicted, 1 if one is, 2 for invalid arguments, and 3 if inconclusive.

@@ -50,11 +50,22 @@ public final class VerdictRun {
         for (int i = 0; i < options.sequences().size(); i++) {
             run("sequence-" + (i + 1), options.sequences().get(i), () -> true);
         }
-        for (long seed = options.seed(); options.sequences().isEmpty() && budget.hasTime(); seed++) {
-            run("seed-" + seed, SequenceGenerator.generateWithMistakes(seed), budget::hasTime);
+        if (options.sequences().isEmpty()) {
+            runSeeds();
         }
         System.out.println("\n" + tally);
         return tally.exitCode();
+    }
+
+    /** The budget ends a run only after each mistake had its turn, so a slow machine omits none. */
+    private void runSeeds() throws IOException {
+        long firstOptional = options.seed() + SequenceGenerator.MISTAKES_PERIOD;
+        for (long seed = options.seed(); seed < firstOptional || budget.hasTime(); seed++) {
+            run(
+                    "seed-" + seed,
+                    SequenceGenerator.generateWithMistakes(seed),
+                    seed < firstOptional ? () -> true : budget::hasTime);
+        }
     }
 
     private void run(String name, EventSequence sequence, BooleanSupplier hasTime) throws IOException {
