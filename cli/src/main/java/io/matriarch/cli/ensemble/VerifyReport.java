@@ -255,7 +255,7 @@ final class VerifyReport implements VerifyListener {
             gaps += "; only %d of %d servers were compared".formatted(comparison.servers(), comparison.members());
         }
         if (outcome == Outcome.UNKNOWN && !comparison.isAllReadable()) {
-            gaps += "; ACLs hide data from this client: use a superuser's --context or --auth";
+            gaps += "; ACLs hide data from this client: use a superuser's --context, such as ensemble/admin, or --auth";
         }
         result(outcome, words(outcome), gaps, isEqual(outcome), summary);
         return outcome;
