@@ -8,12 +8,15 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Watchers of many znodes that are deleted at once. Each watcher must receive every event. If the server disconnects a watcher whose
+ * Watchers of many znodes that are deleted in bulk. Each watcher must receive every event. If the server disconnects a watcher whose
  * persistent watch misses an event, the session must end. Stalled watchers read only after the load.
  */
 record EventBurst(
         Kind kind, int znodes, int nameBytes, int watchers, int stalled, boolean closesSession, boolean watchesEarly)
         implements Workload {
+    /** The limit that docs/reference/compatibility.md states for one transaction. A larger burst is split into several. */
+    static final int MAX_TRANSACTION_EVENTS = 250_000;
+
     enum Kind {
         RECURSIVE,
         PARENT,
@@ -35,7 +38,8 @@ record EventBurst(
         };
         int watchers = choices.size(2, Math.min(200, maxEvents / znodes / (1 + nameBytes / 60)));
         int stalled = choices.oneIn(3) ? choices.size(1, watchers - 1) : 0;
-        return new EventBurst(kind, znodes, nameBytes, watchers, stalled, choices.oneIn(2), choices.oneIn(2));
+        boolean closesSession = choices.oneIn(2) && znodes * watchers <= MAX_TRANSACTION_EVENTS;
+        return new EventBurst(kind, znodes, nameBytes, watchers, stalled, closesSession, choices.oneIn(2));
     }
 
     @Override
@@ -54,11 +58,11 @@ record EventBurst(
             if (closesSession) {
                 owner.closeSession();
             } else {
-                int size = Requests.MAX_DATA_BYTES / (paths.get(0).length() + 17);
-                owner.pipeline(
-                        (znodes + size - 1) / size,
-                        i -> Requests.multi(
-                                i * size, Math.min(znodes, (i + 1) * size), n -> Requests.delete(paths.get(n))));
+                int size = Math.min(
+                        Requests.MAX_DATA_BYTES / (paths.get(0).length() + 17), MAX_TRANSACTION_EVENTS / watchers);
+                for (int from = 0; from < znodes; from += size) {
+                    owner.call(Requests.multi(from, Math.min(znodes, from + size), n -> Requests.delete(paths.get(n))));
+                }
             }
         };
     }
