@@ -23,6 +23,8 @@ class KeepAliveTest extends TwoSessions {
             ElectionSession session = ElectionSession.builder(args[0]).start();
             CandidacyBuilder.Task work = leadership -> {
                 System.in.readAllBytes();
+                // This throws during a shutdown, whose hook would wait for this task.
+                Runtime.getRuntime().addShutdownHook(new Thread(() -> {}));
                 System.out.println("working");
                 new Thread(session::close).start();
             };
@@ -43,7 +45,7 @@ class KeepAliveTest extends TwoSessions {
                         Service.class, "-XX:TieredStopAtLevel=1", "-Dmatriarch.witness=none")
                 .arguments(server.address(), kind)
                 .start()) {
-            service.awaitLine("main has returned");
+            service.awaitLine("The main thread has ended");
             service.input().close();
             service.awaitLine("working");
             assertThat(service.awaitExit()).isZero();

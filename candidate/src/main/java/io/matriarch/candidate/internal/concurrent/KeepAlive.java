@@ -44,8 +44,8 @@ public final class KeepAlive {
                 System.getLogger("io.matriarch.candidate")
                         .log(
                                 System.Logger.Level.INFO,
-                                "main has returned. The JVM keeps running until its jobs, shares and candidacies, or their"
-                                        + " session, are closed.");
+                                "The main thread has ended. Jobs, shares and candidacies keep the JVM running until they"
+                                        + " are closed.");
             } catch (InterruptedException _) {
                 // Everything is closed, or a foreign interrupt, which must not end the JVM.
             }
