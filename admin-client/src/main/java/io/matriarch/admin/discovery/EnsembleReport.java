@@ -37,6 +37,23 @@ public record EnsembleReport(
                 .orElse(null);
     }
 
+    /** Returns why the servers may have more than one leader, or null if nothing shows that. */
+    public @Nullable String whyLeaderIsContested() {
+        String separate = whyNotOneEnsemble();
+        ServerReport leader = leader();
+        if (separate != null || leader == null) {
+            return separate;
+        }
+        // Only peer reports the current epoch. The zxid in srvr can be from an earlier one.
+        boolean isContested = servers.stream()
+                .anyMatch(other -> !other.equals(leader)
+                        && (other.isLeading()
+                                || (leader.standing() != null
+                                        && other.leader() != null
+                                        && other.epoch() > leader.epoch())));
+        return isContested ? "the servers do not agree that " + leader.name() + " leads" : null;
+    }
+
     /** Returns whether the leader was not reached but a follower or observer is serving, which implies that a leader exists. */
     public boolean isLedByAnother() {
         return leader() == null && servers.stream().anyMatch(ServerReport::isLed);

@@ -34,7 +34,7 @@ public final class LeaderTransfer {
 
     private LeaderTransfer() {}
 
-    /** The outcome of a transfer, which is done only if the target was seen leading, and its explanation. */
+    /** The outcome of a transfer, which is done only if the target was seen as the only leader, and its explanation. */
     public record Result(Outcome outcome, String message) {}
 
     /**
@@ -76,6 +76,21 @@ public final class LeaderTransfer {
 
     private static Result completeThrough(Network network, Address server, List<Address> servers, long target)
             throws InterruptedException {
+        Map<Address, @Nullable Long> addresses = new LinkedHashMap<>();
+        addresses.put(server, null);
+        servers.forEach(other -> addresses.put(other, null));
+        EnsembleDiscovery discovery = new EnsembleDiscovery(network, addresses);
+        Result result = transfer(network, server, discovery, target);
+        // A server with a wrong configuration can lead by itself, beside the leader of the others.
+        String doubt = result.outcome() == Outcome.DONE ? discovery.report().whyLeaderIsContested() : null;
+        return doubt == null
+                ? result
+                : new Result(
+                        Outcome.UNKNOWN, result.message() + ", but " + doubt + ": see 'matriarch ensemble status'");
+    }
+
+    private static Result transfer(Network network, Address server, EnsembleDiscovery discovery, long target)
+            throws InterruptedException {
         long beganNanos = System.nanoTime();
         String answer;
         try {
@@ -88,7 +103,7 @@ public final class LeaderTransfer {
             return new Result(Outcome.of(reason.equals("server " + target + " is already the leader")), reason);
         }
         // The leader responds before its successor takes over, which can still fail.
-        Long leader = awaitLeader(network, server, servers, target);
+        Long leader = awaitLeader(network, server, discovery, target);
         boolean isAccepted = answer.startsWith(DONE);
         if (leader != null && leader == target) {
             long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos);
@@ -108,12 +123,8 @@ public final class LeaderTransfer {
     }
 
     /** Waits until {@code asked} is serving and {@code target} leads. Returns the leader that was seen last, or null. */
-    private static @Nullable Long awaitLeader(Network network, Address asked, List<Address> servers, long target)
+    private static @Nullable Long awaitLeader(Network network, Address asked, EnsembleDiscovery discovery, long target)
             throws InterruptedException {
-        Map<Address, @Nullable Long> addresses = new LinkedHashMap<>();
-        addresses.put(asked, null);
-        servers.forEach(server -> addresses.put(server, null));
-        EnsembleDiscovery discovery = new EnsembleDiscovery(network, addresses);
         ServerQuery query = new ServerQuery(network);
         TimeLimit limit = TimeLimit.after(Math.max(MIN_WAIT_MILLIS, network.timeoutMillis()));
         Long leader;

@@ -69,25 +69,15 @@ public record SafeToStop(Outcome outcome, String reason) {
 
     /** Returns why the report allows no conclusion about any server, or null. */
     private static @Nullable String whyUnknown(EnsembleReport ensemble) {
-        String separate = ensemble.whyNotOneEnsemble();
-        ServerReport leader = ensemble.leader();
-        if (separate != null) {
-            return separate;
+        String contested = ensemble.whyLeaderIsContested();
+        if (contested != null) {
+            return contested;
         } else if (ensemble.isLedByAnother()) {
             return "the leader was not reached, so the lag of the other servers is unknown";
-        } else if (leader == null) {
-            return ensemble.couldBeQuorum(ServerReport::isUnreadable)
-                    ? "no responding server has a leader, but the other servers may have one"
-                    : null;
         }
-        // Only peer reports the current epoch. The zxid in srvr can be from an earlier one.
-        boolean isContested = ensemble.servers().stream()
-                .anyMatch(other -> !other.equals(leader)
-                        && (other.isLeading()
-                                || (leader.standing() != null
-                                        && other.leader() != null
-                                        && other.epoch() > leader.epoch())));
-        return isContested ? "the servers do not agree that " + leader.name() + " leads" : null;
+        return ensemble.leader() == null && ensemble.couldBeQuorum(ServerReport::isUnreadable)
+                ? "no responding server has a leader, but the other servers may have one"
+                : null;
     }
 
     private static SafeToStop judgeLag(

@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
                     + " administrator is the superuser, or a user to whom the ACL of / grants all permissions (cdrwa) by name."
                     + " No permission is needed from a loopback address, or if the server's 4lw.commands.whitelist names"
                     + " 'lead'.%n",
-            "Exit code: 0 if the target leads, 1 if refused or another server leads (the reason is printed), 2 if no"
+            "Exit code: 0 if only the target leads, 1 if refused or another server leads (the reason is printed), 2 if no"
                     + " server responded or the result is unknown."
         },
         optionListHeading = "%nOptions:%n",

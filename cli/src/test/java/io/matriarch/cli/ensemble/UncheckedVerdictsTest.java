@@ -98,6 +98,33 @@ class UncheckedVerdictsTest {
         assertThat(run("rolling-restart", "--servers", both)).isEqualTo(2);
     }
 
+    /** Server 1 restarts with only its own line, and so leads beside the leader of the others. */
+    @Test
+    void transferToOneOfTwoLeaders_isUnknown() throws Exception {
+        List<String> lines = lines(3);
+        String common = String.join("\n", lines);
+        String others = start(2, common) + "," + start(3, common);
+        awaitServing();
+        String alone = start(1, common);
+        awaitServing();
+        servers.removeLast().close();
+        Path config = directory.resolve("server2/zoo.cfg");
+        Files.writeString(
+                config, Files.readString(config).replace(common, "standaloneEnabled=false\n" + lines.getFirst()));
+        servers.add(MatriarchServer.start(ServerConfig.load(config)));
+        awaitServing();
+
+        assertThat(run("transfer-leader", "--to", "1", "--servers", alone + "," + others))
+                .as("%s", out)
+                .isEqualTo(2);
+        for (String target : List.of("2", "3", "2")) {
+            assertThat(run("transfer-leader", "--to", target, "--servers", others + "," + alone))
+                    .as("%s", out)
+                    .isEqualTo(2);
+            assertThat(out.toString()).contains("do not agree");
+        }
+    }
+
     @Test
     void connectionLimit_isNamedAsAPossibleCause() throws Exception {
         String server = start(1, "maxClientCnxns=1\nmaxSessionTimeout=600000");
