@@ -5,6 +5,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -16,6 +19,12 @@ final class ParitySurvey {
     private final Optional<ResultLog> control;
     private final Path logs;
     private final int maxAttempts;
+
+    /**
+     * First attempts share the machine, and each repetition has it alone. Parallel jobs run the same product at about the same time, so a
+     * neighbor's load would otherwise confirm the difference that it has caused.
+     */
+    private final ReadWriteLock machine = new ReentrantReadWriteLock(true);
 
     ParitySurvey(SharedFixtures fixtures, ServerBuild reference, ResultLog results, ParityOptions options)
             throws IOException {
@@ -42,8 +51,14 @@ final class ParitySurvey {
         for (int attempt = 1;
                 attempt <= maxAttempts && (comparison.attempts().isEmpty() || needsAttempt.test(comparison));
                 attempt++) {
-            run(name, sequence, reference, attempt);
-            run(name, sequence, candidate, attempt);
+            Lock turn = attempt == 1 ? machine.readLock() : machine.writeLock();
+            turn.lock();
+            try {
+                run(name, sequence, reference, attempt);
+                run(name, sequence, candidate, attempt);
+            } finally {
+                turn.unlock();
+            }
             comparison = results.comparison(sequence.toString(), candidate.name(), maxAttempts);
         }
         return comparison;
