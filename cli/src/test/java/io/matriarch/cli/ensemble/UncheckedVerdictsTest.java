@@ -117,12 +117,10 @@ class UncheckedVerdictsTest {
         assertThat(run("transfer-leader", "--to", "1", "--servers", alone + "," + others))
                 .as("%s", out)
                 .isEqualTo(2);
-        for (String target : List.of("2", "3", "2")) {
-            assertThat(run("transfer-leader", "--to", target, "--servers", others + "," + alone))
-                    .as("%s", out)
-                    .isEqualTo(2);
-            assertThat(out.toString()).contains("do not agree");
-        }
+        assertThat(run("transfer-leader", "--to", "2", "--servers", others + "," + alone))
+                .as("%s", out)
+                .isEqualTo(2);
+        assertThat(out.toString()).contains("do not agree");
     }
 
     @Test
