@@ -17,6 +17,9 @@ record EventBurst(
     /** The limit that docs/reference/compatibility.md states for one transaction. A larger burst is split into several. */
     static final int MAX_TRANSACTION_EVENTS = 250_000;
 
+    /** The limit that the same page states for a whole burst. A larger one runs too, but the latency bound does not apply to it. */
+    static final int MAX_TIMELY_EVENTS = 1_000_000;
+
     enum Kind {
         RECURSIVE,
         PARENT,
@@ -40,6 +43,10 @@ record EventBurst(
         int stalled = choices.oneIn(3) ? choices.size(1, watchers - 1) : 0;
         boolean closesSession = choices.oneIn(2) && znodes * watchers <= MAX_TRANSACTION_EVENTS;
         return new EventBurst(kind, znodes, nameBytes, watchers, stalled, closesSession, choices.oneIn(2));
+    }
+
+    int events() {
+        return znodes * watchers;
     }
 
     @Override

@@ -41,25 +41,29 @@ final class OverloadReport {
                 1);
         LargeClose close = result.largeClose();
         Verdict closing = close != null && result.hasLateClose() ? close.judge(timing) : Verdict.OK;
+        Scenario scenario = Scenario.of(result.seed());
+        boolean hasBound = scenario.burstEvents() <= EventBurst.MAX_TIMELY_EVENTS;
         String verdict = "ok";
-        if (!notes.isEmpty() || timing.exceedsBoundWithoutStarvation() || closing == Verdict.FAILED) {
+        if (!notes.isEmpty() || (hasBound && timing.exceedsBoundWithoutStarvation()) || closing == Verdict.FAILED) {
             verdict = "FAILED";
             failed.add(result.seed());
-        } else if (timing.exceedsBound() || closing == Verdict.INCONCLUSIVE) {
+        } else if ((hasBound && timing.exceedsBound()) || closing == Verdict.INCONCLUSIVE) {
             verdict = "STARVED";
             inconclusive.add(result.seed());
         }
         if (timing.exceedsBound()) {
             notes.add("late: " + timing.slowestRequest());
         }
+        if (!hasBound) {
+            notes.add("no latency bound for a burst of " + scenario.burstEvents() + " events");
+            count("burst without a latency bound", 1);
+        }
         if (close != null) {
             notes.add(close.describe());
         }
         if (result.completedLoad()) {
             List<String> limited = result.describe(Outcome.Status.LIMITED);
-            if (!limited.isEmpty()
-                    && control.isEmpty()
-                    && !Scenario.of(result.seed()).filling().isFull()) {
+            if (!limited.isEmpty() && control.isEmpty() && !scenario.filling().isFull()) {
                 uncompared.add(result.seed());
             }
             limited.forEach(client -> notes.add("limited " + client));

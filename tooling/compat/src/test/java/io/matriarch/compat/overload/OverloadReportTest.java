@@ -10,6 +10,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntPredicate;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,11 +42,24 @@ class OverloadReportTest {
     }
 
     @Test
-    void aLateResponseNeverPasses() {
+    void aLateResponseFails() {
         assertThat(exitCode(result(Outcome.SERVED, true, 2000, 0), List.of())).isZero();
         assertThat(exitCode(result(Outcome.SERVED, true, 2001, 0), List.of())).isEqualTo(1);
         assertThat(exitCode(result(Outcome.SERVED, true, 3000, 50), List.of())).isEqualTo(3);
         assertThat(exitCode(result(Outcome.SERVED, true, 5000, 50), List.of())).isEqualTo(1);
+    }
+
+    @Test
+    void aBurstBeyondTheStatedLimitExcusesOnlyTheLatency() {
+        long above = firstSeed(events -> events > EventBurst.MAX_TIMELY_EVENTS);
+        long below = firstSeed(events -> events > 500_000 && events <= EventBurst.MAX_TIMELY_EVENTS);
+
+        assertThat(exitCode(result(above, Outcome.SERVED, true, 2001, 0), List.of()))
+                .isZero();
+        assertThat(exitCode(result(above, Outcome.failed("missed an event"), true, 0, 0), List.of()))
+                .isEqualTo(1);
+        assertThat(exitCode(result(below, Outcome.SERVED, true, 2001, 0), List.of()))
+                .isEqualTo(1);
     }
 
     @Test
@@ -75,6 +90,13 @@ class OverloadReportTest {
                 .isEqualTo(1);
     }
 
+    private static long firstSeed(IntPredicate hasEvents) {
+        return LongStream.range(1, 10_000)
+                .filter(seed -> hasEvents.test(Scenario.of(seed).burstEvents()))
+                .findFirst()
+                .orElseThrow();
+    }
+
     private static SeedResult close(long blockedMillis, long otherCpuPercent, @Nullable SeedResult control) {
         return result(Outcome.SERVED, true, 0, otherCpuPercent).with(new LargeClose(300_000, blockedMillis, control));
     }
@@ -86,10 +108,15 @@ class OverloadReportTest {
     }
 
     private static SeedResult result(Outcome outcome, boolean completedLoad, long latencyMillis, long otherCpuPercent) {
+        return result(1, outcome, completedLoad, latencyMillis, otherCpuPercent);
+    }
+
+    private static SeedResult result(
+            long seed, Outcome outcome, boolean completedLoad, long latencyMillis, long otherCpuPercent) {
         return new SeedResult(
+                seed,
                 1,
-                1,
-                Scenario.of(1).toString(),
+                Scenario.of(seed).toString(),
                 completedLoad,
                 Map.of("client", outcome),
                 Map.of(),

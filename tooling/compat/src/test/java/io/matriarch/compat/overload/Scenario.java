@@ -45,6 +45,13 @@ record Scenario(
                 choices.oneIn(8) ? 2500 : 500);
     }
 
+    /** The watch events of all bursts, which run at the same time. */
+    int burstEvents() {
+        return workloads.stream()
+                .mapToInt(workload -> workload instanceof EventBurst burst ? burst.events() : 0)
+                .sum();
+    }
+
     private static Workload workload(Choices choices) {
         return switch (choices.below(15)) {
             case 0, 1, 2 -> ReadPipelines.draw(choices, Pace.HEALTHY);
