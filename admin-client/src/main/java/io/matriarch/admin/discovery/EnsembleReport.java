@@ -29,7 +29,10 @@ public record EnsembleReport(
 
     // --- roles -----------------------------------------------------------------------------------------------------
 
-    /** Returns the leader, or null. If several servers claim to lead, returns the one with the highest epoch. */
+    /**
+     * Returns the leader, or null. If several servers claim to lead, returns the one with the highest epoch. That can be a server that runs
+     * by itself with a wrong configuration, so a command that changes anything must use {@link #soleLeader}.
+     */
     public @Nullable ServerReport leader() {
         return servers.stream()
                 .filter(ServerReport::isLeading)
@@ -37,21 +40,34 @@ public record EnsembleReport(
                 .orElse(null);
     }
 
-    /** Returns why the servers may have more than one leader, or null if nothing shows that. */
-    public @Nullable String whyLeaderIsContested() {
-        String separate = whyNotOneEnsemble();
+    /** Returns the leader, or null if there is none or another server contradicts it. */
+    public @Nullable ServerReport soleLeader() {
+        return describeRivalLeader() == null ? leader() : null;
+    }
+
+    /** Names the leader and a server that leads too or follows a later leader. Returns null if there is no such pair. */
+    public @Nullable String describeRivalLeader() {
         ServerReport leader = leader();
-        if (separate != null || leader == null) {
-            return separate;
+        if (leader == null) {
+            return null;
         }
         // Only peer reports the current epoch. The zxid in srvr can be from an earlier one.
-        boolean isContested = servers.stream()
-                .anyMatch(other -> !other.equals(leader)
+        return servers.stream()
+                .filter(other -> !other.equals(leader)
                         && (other.isLeading()
                                 || (leader.standing() != null
                                         && other.leader() != null
-                                        && other.epoch() > leader.epoch())));
-        return isContested ? "the servers do not agree that " + leader.name() + " leads" : null;
+                                        && other.epoch() > leader.epoch())))
+                .findFirst()
+                .map(other -> "the servers do not agree that " + leader.name() + " leads (" + other.name()
+                        + (other.isLeading() ? " leads too)" : " follows a later leader)"))
+                .orElse(null);
+    }
+
+    /** Returns why the servers may have more than one leader or be more than one ensemble, or null if nothing shows that. */
+    public @Nullable String whyLeaderIsContested() {
+        String separate = whyNotOneEnsemble();
+        return separate != null ? separate : describeRivalLeader();
     }
 
     /** Returns whether the leader was not reached but a follower or observer is serving, which implies that a leader exists. */

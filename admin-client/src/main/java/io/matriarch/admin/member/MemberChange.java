@@ -60,14 +60,17 @@ public final class MemberChange {
         addresses.put(server, null);
     }
 
-    /** Returns the membership, or refuses if the ensemble has no leader. */
+    /** Returns the membership, or refuses unless the ensemble has one leader. */
     public Configuration current() throws OperationException, InterruptedException {
         TimeLimit settling = TimeLimit.after(SETTLE_MILLIS);
         runner.await("a leader", () -> {
             String obstacle = query();
             if (obstacle != null && settling.isOver()) {
-                throw new OperationException("the ensemble has no leader, so its members cannot change: " + obstacle
-                        + ". Start the servers, or see 'matriarch recover --help' if a majority is lost.");
+                throw new OperationException(
+                        latest.describeRivalLeader() != null
+                                ? "the members cannot change: " + obstacle + "."
+                                : "the ensemble has no leader, so its members cannot change: " + obstacle
+                                        + ". Start the servers, or see 'matriarch recover --help' if a majority is lost.");
             }
             return obstacle;
         });
@@ -171,22 +174,26 @@ public final class MemberChange {
         return hasRole && isCaughtUp(latest, server) ? null : "it is at zxid " + server.zxid();
     }
 
-    /** Returns null if the ensemble has a leader. */
+    /** Returns null if the ensemble has one leader. */
     private @Nullable String query() {
         latest = EnsembleReport.of(network, addresses);
         // The given server may be the one that leaves.
         latest.servers().stream()
                 .filter(ServerReport::isServing)
                 .forEach(server -> addresses.putIfAbsent(server.address(), null));
-        return latest.leader() != null && latest.configuration() != null ? null : whyNotServing(latest);
+        return latest.soleLeader() != null && latest.configuration() != null ? null : whyNotServing(latest);
     }
 
     private Configuration membership() {
         return Objects.requireNonNull(latest.configuration());
     }
 
-    /** Lists the servers that do not serve as members, each with the reason. */
+    /** Lists the servers that do not serve as members, each with the reason, or names two leaders. */
     public static String whyNotServing(EnsembleReport report) {
+        String rival = report.describeRivalLeader();
+        if (rival != null) {
+            return rival + "; stop any server that runs by itself with a wrong configuration";
+        }
         List<String> reasons = new ArrayList<>(report.describeUnqueried());
         report.servers().stream()
                 .filter(server -> !server.isServing() || server.isStandalone())

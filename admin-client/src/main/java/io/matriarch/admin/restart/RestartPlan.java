@@ -44,9 +44,9 @@ public record RestartPlan(List<Long> order) {
 
     /** Returns the conditions that prevent a rolling restart from starting. */
     public static List<String> obstacles(EnsembleReport ensemble) {
-        String separate = ensemble.whyNotOneEnsemble();
-        if (separate != null) {
-            return List.of(separate);
+        String contested = ensemble.whyLeaderIsContested();
+        if (contested != null) {
+            return List.of(contested);
         }
         List<String> absent = new ArrayList<>();
         for (ServerReport server : members(ensemble)) {

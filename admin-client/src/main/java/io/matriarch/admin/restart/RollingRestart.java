@@ -192,22 +192,31 @@ public final class RollingRestart {
             }
             return restartOf(before, server);
         }
-        ServerReport server = after.server(sid);
-        String why = server == null || server.failure() != null
-                ? "it does not respond"
-                : restartOf(before, server) == Outcome.NOT_DONE
-                        ? "it was not restarted: the same process is still running"
-                        : server.isServing() ? "it lags behind the leader" : "it is not serving clients";
-        steps.accept("server " + sid + " did not rejoin: " + why);
+        steps.accept("server " + sid + " did not rejoin: " + whyNotBack(after, before));
         return Outcome.PARTLY_DONE;
+    }
+
+    private static String whyNotBack(EnsembleReport report, ServerReport before) {
+        ServerReport server = report.server(Objects.requireNonNull(before.sid()));
+        if (server == null || server.failure() != null) {
+            return "it does not respond";
+        } else if (server.isStandalone()) {
+            return "it runs standalone";
+        } else if (restartOf(before, server) == Outcome.NOT_DONE) {
+            return "it was not restarted: the same process is still running";
+        }
+        return server.isServing()
+                ? Objects.requireNonNullElse(report.describeRivalLeader(), "it lags behind the leader")
+                : "it is not serving clients";
     }
 
     private static boolean isBackIn(EnsembleReport report, ServerReport before) {
         ServerReport server = report.server(Objects.requireNonNull(before.sid()));
-        ServerReport leader = report.leader();
+        ServerReport leader = report.soleLeader();
         return server != null
                 && leader != null
                 && server.isServing()
+                && !server.isStandalone()
                 && restartOf(before, server) != Outcome.NOT_DONE
                 && SafeToStop.lag(leader, server) <= SafeToStop.MAX_LAG;
     }

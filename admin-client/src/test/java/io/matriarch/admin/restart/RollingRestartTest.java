@@ -133,6 +133,20 @@ class RollingRestartTest {
     }
 
     @Test
+    void serverThatReturnsByItself_hasNotRejoined() throws Exception {
+        ServerReport standalone = apache(1, null, "3.9.5", ZXID);
+        for (ServerReport alone : List.of(leading(1, ZXID), standalone)) {
+            Script script = new Script(
+                    ensemble(down(1), following(2, ZXID), leading(3, ZXID)),
+                    ensemble(alone, following(2, ZXID), leading(3, ZXID)));
+
+            assertThat(new RollingRestart(script, new PrintWriter(out)::println).run(new RestartPlan(List.of(1L))))
+                    .isEqualTo(Outcome.PARTLY_DONE);
+        }
+        assertThat(out.toString()).containsSubsequence("do not agree", "standalone");
+    }
+
+    @Test
     void aProcessThatIsTheSameAsBeforeWasNotRestarted() throws Exception {
         EnsembleReport all = ensemble(following(1, ZXID), following(2, ZXID), leading(3, ZXID));
         Script script = new Script(all);

@@ -70,11 +70,22 @@ final class LeaderLocator {
         Map<Address, @Nullable Long> addresses = new LinkedHashMap<>();
         live.servers().forEach(address -> addresses.put(address, null));
         EnsembleReport report = EnsembleReport.of(network, addresses);
-        List<ServerReport> standalone =
-                report.servers().stream().filter(ServerReport::isStandalone).toList();
-        ServerReport leader = standalone.isEmpty() ? report.leader() : standalone.get(0);
+        List<ServerReport> responding = report.servers().stream()
+                .filter(server -> server.failure() == null)
+                .toList();
+        ServerReport standalone = responding.stream()
+                .filter(ServerReport::isStandalone)
+                .findFirst()
+                .orElse(null);
+        ServerReport leader = standalone != null ? standalone : report.leader();
+        String doubt = standalone != null && responding.size() > 1
+                ? standalone.address() + " is a standalone server, which does not share the data of the others"
+                : report.describeRivalLeader();
         if (report.isUnreachable()) {
             throw new RestoreException("Cannot find the leader of " + live + ": " + report.describeFailures() + ".");
+        } else if (doubt != null) {
+            throw new RestoreException("Cannot find the leader of " + live + ": " + doubt
+                    + ". Stop any server that has a wrong configuration, and list only one ensemble in --servers.");
         } else if (leader == null) {
             throw new RestoreException("Cannot find the leader of " + live
                     + ". List all servers in --servers, and check that" + " 4lw.commands.whitelist includes srvr.");

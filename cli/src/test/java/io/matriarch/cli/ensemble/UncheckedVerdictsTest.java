@@ -2,8 +2,11 @@ package io.matriarch.cli.ensemble;
 
 import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.SoftAssertions.assertSoftly;
 
 import io.matriarch.cli.explain.ExplainCommand;
+import io.matriarch.cli.provision.MemberCommand;
+import io.matriarch.cli.restore.RestoreCommand;
 import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.harness.proxy.ClientProxy;
 import io.matriarch.junit.VerifyTier;
@@ -19,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
@@ -98,29 +102,43 @@ class UncheckedVerdictsTest {
         assertThat(run("rolling-restart", "--servers", both)).isEqualTo(2);
     }
 
-    /** Server 1 restarts with only its own line, and so leads beside the leader of the others. */
     @Test
     void transferToOneOfTwoLeaders_isUnknown() throws Exception {
-        List<String> lines = lines(3);
-        String common = String.join("\n", lines);
-        String others = start(2, common) + "," + start(3, common);
-        awaitServing();
-        String alone = start(1, common);
-        awaitServing();
-        servers.removeLast().close();
-        Path config = directory.resolve("server2/zoo.cfg");
-        Files.writeString(
-                config, Files.readString(config).replace(common, "standaloneEnabled=false\n" + lines.getFirst()));
-        servers.add(MatriarchServer.start(ServerConfig.load(config)));
-        awaitServing();
+        List<String> all = startTwoLeaders();
 
-        assertThat(run("transfer-leader", "--to", "1", "--servers", alone + "," + others))
+        assertThat(run("transfer-leader", "--to", "1", "--servers", String.join(",", all)))
                 .as("%s", out)
                 .isEqualTo(2);
-        assertThat(run("transfer-leader", "--to", "2", "--servers", others + "," + alone))
+        assertThat(run("transfer-leader", "--to", "2", "--servers", String.join(",", all.reversed())))
                 .as("%s", out)
                 .isEqualTo(2);
         assertThat(out.toString()).contains("do not agree");
+    }
+
+    @Test
+    void twoLeaders_preventEveryChange() throws Exception {
+        String all = String.join(",", startTwoLeaders());
+        Map<Object, List<String>> commands = Map.of(
+                new EnsembleCommand(), List.of("rolling-restart"),
+                new MemberCommand(), List.of("remove", "3"),
+                new RestoreCommand(), List.of("--end-wait", "--yes"));
+
+        assertSoftly(softly -> commands.forEach((command, args) -> {
+            softly.assertThat(executeWith(command, args, "--servers", all))
+                    .as("%s: %s", args, out)
+                    .isNotZero();
+            softly.assertThat(out.toString()).as("%s", args).contains("do not agree");
+        }));
+    }
+
+    @Test
+    void restore_refusesAStandaloneServerBesideOthers() throws Exception {
+        String both = start(1, "") + "," + start(2, "standaloneEnabled=false\n" + lines(2).getLast());
+        awaitServing();
+
+        assertThat(execute(new RestoreCommand(), "--end-wait", "--yes", "--servers", both))
+                .isNotZero();
+        assertThat(out.toString()).contains("is a standalone server");
     }
 
     @Test
@@ -248,6 +266,24 @@ class UncheckedVerdictsTest {
                 .toList();
     }
 
+    /** Server 1 restarts with only its own line, and so leads beside the leader of the others. Returns the addresses of 1, 3 and 2. */
+    private List<String> startTwoLeaders() throws Exception {
+        List<String> lines = lines(3);
+        String common = String.join("\n", lines);
+        String second = start(2, common);
+        String third = start(3, common);
+        awaitServing();
+        String alone = start(1, common);
+        awaitServing();
+        servers.removeLast().close();
+        Path config = directory.resolve("server2/zoo.cfg");
+        Files.writeString(
+                config, Files.readString(config).replace(common, "standaloneEnabled=false\n" + lines.getFirst()));
+        servers.add(MatriarchServer.start(ServerConfig.load(config)));
+        awaitServing();
+        return List.of(alone, third, second);
+    }
+
     /** Returns the client address. */
     private String start(int sid, String settings) throws IOException {
         Path home = Files.createDirectory(directory.resolve("server" + servers.size()));
@@ -271,11 +307,14 @@ class UncheckedVerdictsTest {
     }
 
     private int execute(Object command, String... args) {
+        return executeWith(command, List.of(args), "--timeout", "60s");
+    }
+
+    private int executeWith(Object command, List<String> args, String... options) {
         out.getBuffer().setLength(0);
         return new CommandLine(command)
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(out, true))
-                .execute(Stream.concat(Stream.of(args), Stream.of("--timeout", "60s"))
-                        .toArray(String[]::new));
+                .execute(Stream.concat(args.stream(), Stream.of(options)).toArray(String[]::new));
     }
 }

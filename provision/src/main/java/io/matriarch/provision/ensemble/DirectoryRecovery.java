@@ -61,7 +61,7 @@ public final class DirectoryRecovery {
             }
             runner.await(
                     "the leader to accept the new administrator",
-                    () -> ensemble.query().leader() == null ? MemberChange.whyNotServing(ensemble.query()) : null);
+                    () -> ensemble.query().soleLeader() == null ? MemberChange.whyNotServing(ensemble.query()) : null);
             adoptApps(ensemble);
             ensemble.distributeCertificates();
             if (ensemble.inventory().rotation() == Rotation.TRUSTED) {

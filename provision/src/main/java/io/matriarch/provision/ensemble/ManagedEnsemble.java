@@ -182,7 +182,7 @@ public final class ManagedEnsemble {
         Blueprint ports = inventory().blueprint();
         runner.await("the servers", () -> {
             EnsembleReport report = query();
-            return report.leader() != null
+            return report.soleLeader() != null
                             && report.servers().stream()
                                     .filter(report::isMember)
                                     .allMatch(ServerReport::isServing)

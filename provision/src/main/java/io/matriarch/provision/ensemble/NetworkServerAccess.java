@@ -73,7 +73,7 @@ final class NetworkServerAccess implements ServerAccess {
         try {
             runner.await("a leader", () -> {
                 EnsembleReport report = query();
-                ServerReport leader = report.leader();
+                ServerReport leader = report.soleLeader();
                 if (report.isUnreachable()) {
                     throw new OperationException("no server responds: " + MemberChange.whyNotServing(report)
                             + ". Start them with 'matriarch deploy'.");

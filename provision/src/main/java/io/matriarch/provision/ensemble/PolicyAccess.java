@@ -196,7 +196,7 @@ public final class PolicyAccess {
                 }
                 // A follower forwards the requests, so a context need not reach the leader.
                 ServerReport server = report.leader() != null
-                        ? report.leader()
+                        ? report.soleLeader()
                         : report.servers().stream()
                                 .filter(ServerReport::isServing)
                                 .findFirst()
