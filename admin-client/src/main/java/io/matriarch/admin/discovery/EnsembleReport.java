@@ -60,8 +60,24 @@ public record EnsembleReport(
                                         && other.epoch() > leader.epoch())))
                 .findFirst()
                 .map(other -> "the servers do not agree that " + leader.name() + " leads (" + other.name()
-                        + (other.isLeading() ? " leads too)" : " follows a later leader)"))
+                        + (other.isLeading() ? " leads too)" : " follows a later leader)")
+                        + adviceForRivalLeaders())
                 .orElse(null);
+    }
+
+    /** Returns the last clause of a message about two leaders. A membership of one is newer than that of the others, so it can spread. */
+    public String adviceForRivalLeaders() {
+        return servers.stream()
+                .filter(server -> {
+                    Configuration own = server.view().members();
+                    return server.isLeading()
+                            && own != null
+                            && own.participants().size() == 1;
+                })
+                .findFirst()
+                .map(server -> "; stop " + server.name() + " now, because it lists only itself as a voter,"
+                        + " and the others can adopt its data in their next election")
+                .orElse("; retry, and if this persists, check the network and each server's server.N lines");
     }
 
     /** Returns why the servers may have more than one leader or be more than one ensemble, or null if nothing shows that. */

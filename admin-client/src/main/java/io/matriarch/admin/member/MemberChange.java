@@ -192,7 +192,7 @@ public final class MemberChange {
     public static String whyNotServing(EnsembleReport report) {
         String rival = report.describeRivalLeader();
         if (rival != null) {
-            return rival + "; stop any server that runs by itself with a wrong configuration";
+            return rival;
         }
         List<String> reasons = new ArrayList<>(report.describeUnqueried());
         report.servers().stream()

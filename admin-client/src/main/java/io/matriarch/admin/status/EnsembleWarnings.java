@@ -120,7 +120,7 @@ public final class EnsembleWarnings {
         } else if (leaders.size() > 1) {
             found.add("several servers claim to be the leader: "
                     + String.join(", ", leaders.stream().map(ServerReport::name).toList())
-                    + "; retry, and if this persists, the servers with older epochs are partitioned");
+                    + ensemble.adviceForRivalLeaders());
         }
         FailoverForecast next = forecast;
         if (!leaders.isEmpty() && next != null && next.successor() == null && isVoterMissing()) {
@@ -165,8 +165,10 @@ public final class EnsembleWarnings {
     }
 
     private void members() {
+        // With two leaders, the membership may be that of the wrong one.
+        boolean hasRivals = ensemble.describeRivalLeader() != null;
         for (ServerReport server : ensemble.servers()) {
-            if (!ensemble.isMember(server) && !server.isStandalone()) {
+            if (!hasRivals && !ensemble.isMember(server) && !server.isStandalone()) {
                 found.add(server.name() + " is not a member of this ensemble"
                         + (server.failure() == null
                                 ? adviceForNonMember(server)

@@ -34,6 +34,21 @@ class DifferingViewsTest {
         assertThat(EnsembleWarnings.of(report, null)).singleElement().asString().startsWith("server 1 lists");
     }
 
+    /** Discovery takes the membership from the leader with the highest epoch, which is the one with the wrong file. */
+    @Test
+    void leaderThatListsOnlyItself_isTheOneToStop() {
+        EnsembleReport report = ensemble(
+                "server.1=zk1:1:2",
+                listing(leading(1, ZXID), 1),
+                listing(following(2, ZXID), 3),
+                listing(leading(3, ZXID), 3));
+
+        assertThat(report.describeRivalLeader()).contains("stop server 1");
+        assertThat(EnsembleWarnings.of(report, null))
+                .anyMatch(warning -> warning.contains("stop server 1"))
+                .noneMatch(warning -> warning.contains("not a member"));
+    }
+
     @Test
     void voterThatIsAddedByRollingRestart_isNeededByThoseThatListIt() {
         EnsembleReport report = ensemble(

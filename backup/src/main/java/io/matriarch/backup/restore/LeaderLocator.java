@@ -79,13 +79,13 @@ final class LeaderLocator {
                 .orElse(null);
         ServerReport leader = standalone != null ? standalone : report.leader();
         String doubt = standalone != null && responding.size() > 1
-                ? standalone.address() + " is a standalone server, which does not share the data of the others"
+                ? standalone.address() + " is a standalone server, which does not share the data of the others;"
+                        + " stop it, or list only one ensemble in --servers"
                 : report.describeRivalLeader();
         if (report.isUnreachable()) {
             throw new RestoreException("Cannot find the leader of " + live + ": " + report.describeFailures() + ".");
         } else if (doubt != null) {
-            throw new RestoreException("Cannot find the leader of " + live + ": " + doubt
-                    + ". Stop any server that has a wrong configuration, and list only one ensemble in --servers.");
+            throw new RestoreException("Cannot find the leader of " + live + ": " + doubt + ".");
         } else if (leader == null) {
             throw new RestoreException("Cannot find the leader of " + live
                     + ". List all servers in --servers, and check that" + " 4lw.commands.whitelist includes srvr.");
