@@ -31,6 +31,9 @@ public final class SequenceGenerator {
             "standalone",
             "unlist");
 
+    /** Five voters tolerate these mistakes, and with {@code reconfig} the server adopts the membership of the others. */
+    private static final List<String> NEED_THREE_STATIC_VOTERS = List.of("observer", "more-members");
+
     /** This many consecutive seeds make each mistake once. */
     public static final int MISTAKES_PERIOD = MISTAKES.size();
 
@@ -45,33 +48,34 @@ public final class SequenceGenerator {
     private final Topology topology;
     private int voters;
 
-    private SequenceGenerator(long seed) {
+    private SequenceGenerator(long seed, boolean hasThreeStaticVoters) {
         random = new SplittableRandom(seed);
-        voters = Integer.parseInt(draw("3:6 5:1"));
+        voters = hasThreeStaticVoters ? 3 : Integer.parseInt(draw("3:6 5:1"));
         topology = new Topology(
                 voters,
                 Integer.parseInt(draw("0:5 1:1")),
                 Topology.Tls.valueOf(draw(voters == 3 ? "NONE:22 QUORUM:2 ALL:1" : "NONE:28 QUORUM:2 ALL:1")),
                 Integer.parseInt(draw("500:1 1000:2 2000:2")),
                 Integer.parseInt(draw("0:3 2:1 5:2 10:2")),
-                random.nextBoolean());
+                !hasThreeStaticVoters && random.nextBoolean());
     }
 
     static EventSequence generate(long seed) {
-        return new SequenceGenerator(seed).sequence();
+        return new SequenceGenerator(seed, false).sequence();
     }
 
     /**
      * Returns a mistake without TLS, which an outage may follow. Consecutive seeds take all mistakes in turn. Only every fourth seed
-     * starts with the steps of {@link #generate}, so that a short run reaches more mistakes.
+     * starts with ordinary steps, so that a short run reaches more mistakes.
      */
     public static EventSequence generateWithMistakes(long seed) {
-        SequenceGenerator generator = new SequenceGenerator(seed);
+        String kind = MISTAKES.get(Math.floorMod(seed, MISTAKES.size()));
+        SequenceGenerator generator = new SequenceGenerator(seed, NEED_THREE_STATIC_VOTERS.contains(kind));
         List<List<OperatorEvent>> steps = new ArrayList<>();
         if (Math.floorMod(seed, ORDINARY_STEPS_PERIOD) == 1) {
             steps.addAll(generator.sequence().steps());
         }
-        steps.addAll(generator.mistake(MISTAKES.get(Math.floorMod(seed, MISTAKES.size()))));
+        steps.addAll(generator.mistake(kind));
         return new EventSequence(generator.topology.withoutTls(), List.copyOf(steps));
     }
 

@@ -103,13 +103,23 @@ class SequenceGeneratorTest {
     void everyFourthSeed_hasTheOrdinaryStepsBeforeItsMistake() {
         for (long seed = 1; seed <= 200; seed++) {
             EventSequence sequence = SequenceGenerator.generateWithMistakes(seed);
-            List<List<OperatorEvent>> ordinary =
-                    seed % 4 == 1 ? SequenceGenerator.generate(seed).steps() : List.of();
-            assertThat(sequence.steps().subList(0, ordinary.size())).isEqualTo(ordinary);
+            List<List<OperatorEvent>> ordinary = sequence.steps().stream()
+                    .takeWhile(step -> step.stream().noneMatch(event -> EventKind.MISTAKES.contains(event.kind())))
+                    .toList();
+            assertThat(ordinary.isEmpty()).isEqualTo(seed % 4 != 1);
             assertThat(sequence.steps().get(ordinary.size()))
                     .allMatch(event -> EventKind.MISTAKES.contains(event.kind()));
             assertThat(EventSequence.parse(sequence.toString())).isEqualTo(sequence);
         }
+    }
+
+    @Test
+    void mistakesThatWeakenTheQuorum_meetThreeVotersInZooCfg() {
+        assertThat(LongStream.range(0, 200).mapToObj(SequenceGenerator::generateWithMistakes))
+                .filteredOn(sequence -> sequence.toString().matches(".*mistake=(observer|more-members).*"))
+                .isNotEmpty()
+                .allMatch(sequence -> sequence.topology().voters() == 3
+                        && !sequence.topology().isDynamic());
     }
 
     @Test
