@@ -93,7 +93,7 @@ class BackupFaults {
         ensemble.close();
     }
 
-    /** Prints the results in docs/internals/results.md. The backup has the heap of a server. */
+    /** Prints the cost of a backup. The backup has the heap of a server. */
     @Test
     void millionZnodesAndTransactions_fitAServersHeap() throws Exception {
         int heapMegabytes = 384;
