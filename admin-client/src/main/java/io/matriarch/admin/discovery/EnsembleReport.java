@@ -45,39 +45,9 @@ public record EnsembleReport(
         return describeRivalLeader() == null ? leader() : null;
     }
 
-    /** Names the leader and a server that leads too or follows a later leader. Returns null if there is no such pair. */
+    /** Names the leader and a server that contradicts it, with advice. Returns null if there is no such pair. */
     public @Nullable String describeRivalLeader() {
-        ServerReport leader = leader();
-        if (leader == null) {
-            return null;
-        }
-        // Only peer reports the current epoch. The zxid in srvr can be from an earlier one.
-        return servers.stream()
-                .filter(other -> !other.equals(leader)
-                        && (other.isLeading()
-                                || (leader.standing() != null
-                                        && other.leader() != null
-                                        && other.epoch() > leader.epoch())))
-                .findFirst()
-                .map(other -> "the servers do not agree that " + leader.name() + " leads (" + other.name()
-                        + (other.isLeading() ? " leads too)" : " follows a later leader)")
-                        + adviceForRivalLeaders())
-                .orElse(null);
-    }
-
-    /** Returns the last clause of a message about two leaders. A membership of one is newer than that of the others, so it can spread. */
-    public String adviceForRivalLeaders() {
-        return servers.stream()
-                .filter(server -> {
-                    Configuration own = server.view().members();
-                    return server.isLeading()
-                            && own != null
-                            && own.participants().size() == 1;
-                })
-                .findFirst()
-                .map(server -> "; stop " + server.name() + " now, because it lists only itself as a voter,"
-                        + " and the others can adopt its data in their next election")
-                .orElse("; retry, and if this persists, check the network and each server's server.N lines");
+        return RivalLeaders.describe(this);
     }
 
     /** Returns why the servers may have more than one leader or be more than one ensemble, or null if nothing shows that. */

@@ -113,17 +113,15 @@ public final class EnsembleWarnings {
     }
 
     private void leadership() {
-        List<ServerReport> leaders =
-                ensemble.servers().stream().filter(ServerReport::isLeading).toList();
-        if (leaders.isEmpty() && !ensemble.isUnreachable() && !ensemble.isStandalone()) {
+        boolean hasLeader = ensemble.leader() != null;
+        String rival = ensemble.describeRivalLeader();
+        if (!hasLeader && !ensemble.isUnreachable() && !ensemble.isStandalone()) {
             withoutLeader();
-        } else if (leaders.size() > 1) {
-            found.add("several servers claim to be the leader: "
-                    + String.join(", ", leaders.stream().map(ServerReport::name).toList())
-                    + ensemble.adviceForRivalLeaders());
+        } else if (rival != null && ensemble.whyNotOneEnsemble() == null) {
+            found.add(rival);
         }
         FailoverForecast next = forecast;
-        if (!leaders.isEmpty() && next != null && next.successor() == null && isVoterMissing()) {
+        if (hasLeader && next != null && next.successor() == null && isVoterMissing()) {
             found.add("the ensemble would lose its quorum if the leader failed: restore the missing voters first");
         }
     }
@@ -165,7 +163,7 @@ public final class EnsembleWarnings {
     }
 
     private void members() {
-        // With two leaders, the membership may be that of the wrong one.
+        // If the leader is disputed, its membership may be wrong.
         boolean hasRivals = ensemble.describeRivalLeader() != null;
         for (ServerReport server : ensemble.servers()) {
             if (!hasRivals && !ensemble.isMember(server) && !server.isStandalone()) {

@@ -127,6 +127,23 @@ public final class Reports {
                 100);
     }
 
+    public static ServerReport inEpoch(ServerReport server, long epoch) {
+        return new ServerReport(
+                server.address(),
+                server.sid(),
+                null,
+                server.version(),
+                server.role(),
+                server.isServing(),
+                epoch,
+                server.zxid(),
+                server.clients(),
+                server.fsync(),
+                server.standing(),
+                0,
+                100);
+    }
+
     public static ServerReport slow(ServerReport server) {
         return new ServerReport(
                 server.address(),

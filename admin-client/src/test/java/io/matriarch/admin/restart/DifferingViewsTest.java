@@ -1,6 +1,7 @@
 package io.matriarch.admin.restart;
 
 import static io.matriarch.admin.discovery.Reports.apache;
+import static io.matriarch.admin.discovery.Reports.down;
 import static io.matriarch.admin.discovery.Reports.ensemble;
 import static io.matriarch.admin.discovery.Reports.following;
 import static io.matriarch.admin.discovery.Reports.leading;
@@ -8,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.admin.discovery.EnsembleReport;
 import io.matriarch.admin.discovery.OwnView;
+import io.matriarch.admin.discovery.Reports;
 import io.matriarch.admin.discovery.ServerReport;
 import io.matriarch.admin.report.Outcome;
 import io.matriarch.admin.status.EnsembleWarnings;
@@ -23,6 +25,8 @@ import org.junit.jupiter.api.Test;
 /** Tests the verdicts about servers that disagree about their ensemble, or do not report it. */
 class DifferingViewsTest {
     private static final long ZXID = 0x5_0000_2000L;
+    private static final long OTHER_ID = 0x7000_0000_0000_0001L;
+    private static final String ONE = "server.1=zk1:1:2";
 
     @Test
     void voterWithMoreVotersInItsFile_countsOnlyWithAQuorumOfThose() {
@@ -38,15 +42,58 @@ class DifferingViewsTest {
     @Test
     void leaderThatListsOnlyItself_isTheOneToStop() {
         EnsembleReport report = ensemble(
-                "server.1=zk1:1:2",
-                listing(leading(1, ZXID), 1),
-                listing(following(2, ZXID), 3),
-                listing(leading(3, ZXID), 3));
+                ONE, listing(leading(1, ZXID), 1), listing(following(2, ZXID), 3), listing(leading(3, ZXID), 3));
 
         assertThat(report.describeRivalLeader()).contains("stop server 1");
         assertThat(EnsembleWarnings.of(report, null))
                 .anyMatch(warning -> warning.contains("stop server 1"))
                 .noneMatch(warning -> warning.contains("not a member"));
+    }
+
+    /** Servers 2 and 3 were the quorum, and server 3 has failed. */
+    @Test
+    void leaderThatListsOnlyItself_isDisputedByAVoterWithoutALeader() {
+        EnsembleReport report = ensemble(ONE, listing(leading(1, ZXID), 1), listing(looking(2, 5), 3), down(3));
+
+        assertThat(report.soleLeader()).isNull();
+        assertThat(stop(report, 2).outcome()).isEqualTo(Outcome.UNKNOWN);
+        assertThat(stop(report, 3).outcome()).isEqualTo(Outcome.UNKNOWN);
+        assertThat(EnsembleWarnings.of(report, null))
+                .anyMatch(warning -> warning.contains("stop server 1"))
+                .noneMatch(warning -> warning.contains("not a member"));
+    }
+
+    @Test
+    void leaderThatListsOnlyItself_isNotDisputedByAnEmptyOrRemovedServerOrOneFromBeforeARecovery() {
+        ServerReport leader = listing(leading(1, ZXID), 1, 1);
+
+        for (ServerReport other :
+                List.of(listing(looking(2, 0), 2), listing(looking(2, 5), 1), listing(looking(2, 5), 3, OTHER_ID))) {
+            EnsembleReport report = ensemble(ONE, leader, other);
+            assertThat(report.soleLeader()).isEqualTo(leader);
+            assertThat(stop(report, 2).outcome()).isEqualTo(Outcome.DONE);
+        }
+    }
+
+    /** The later leader is server 3, which the lone server's membership hides from discovery. */
+    @Test
+    void followerOfALaterLeader_isAWarning() {
+        ServerReport follower = Reports.inEpoch(following(2, ZXID), 6);
+        EnsembleReport report = ensemble(ONE, listing(leading(1, ZXID), 1), listing(follower, 3));
+
+        assertThat(EnsembleWarnings.outcome(report)).isEqualTo(Outcome.NOT_DONE);
+        assertThat(EnsembleWarnings.of(report, null)).anyMatch(warning -> warning.contains("follows a later leader"));
+    }
+
+    @Test
+    void onlyVoterOfAnotherEnsemble_isNotToBeStopped() {
+        EnsembleReport report = ensemble(
+                listing(leading(1, ZXID), 1, OTHER_ID),
+                listing(following(2, ZXID), 3, 1),
+                listing(leading(3, ZXID), 3, 1));
+
+        assertThat(report.describeRivalLeader()).contains("different ensembles").doesNotContain("stop");
+        assertThat(EnsembleWarnings.of(report, null)).noneMatch(warning -> warning.contains("stop server"));
     }
 
     @Test
@@ -62,8 +109,8 @@ class DifferingViewsTest {
 
     @Test
     void followerOfAnotherEnsemble_isNotPartOfTheQuorum() {
-        EnsembleReport report = ensemble(
-                of(following(1, ZXID), 0x7000_0000_0000_0001L), of(following(2, ZXID), 1), of(leading(3, ZXID), 1));
+        EnsembleReport report =
+                ensemble(of(following(1, ZXID), OTHER_ID), of(following(2, ZXID), 1), of(leading(3, ZXID), 1));
 
         assertThat(stop(report, 2).outcome()).isEqualTo(Outcome.UNKNOWN);
         assertThat(RestartPlan.obstacles(report))
@@ -111,11 +158,19 @@ class DifferingViewsTest {
         return SafeToStop.of(report, report.server(sid));
     }
 
+    private static ServerReport looking(long sid, long epoch) {
+        return Reports.inEpoch(Reports.server(sid, PeerState.LOOKING, false, 0, 0, true), epoch);
+    }
+
     private static ServerReport listing(ServerReport server, int voters) {
+        return listing(server, voters, EnsembleId.NONE.value());
+    }
+
+    private static ServerReport listing(ServerReport server, int voters, long ensembleId) {
         String lines = IntStream.rangeClosed(1, voters)
                 .mapToObj(sid -> "server." + sid + "=zk" + sid + ":1:2")
                 .collect(Collectors.joining("\n"));
-        return server.withView(new OwnView(EnsembleId.NONE, Configuration.parse(lines), 0));
+        return server.withView(new OwnView(new EnsembleId(ensembleId), Configuration.parse(lines), 0));
     }
 
     private static ServerReport of(ServerReport server, long ensembleId) {

@@ -214,7 +214,8 @@ class StatusTest {
         assertThat(concerns(synchronizing(1), synchronizing(2), down(3)))
                 .contains("there is no leader, so writes are not possible: run 'matriarch explain'");
         assertThat(concerns(following(1, ZXID), leading(2, ZXID), leading(3, ZXID)))
-                .anyMatch(concern -> concern.startsWith("several servers claim to be the leader: server 2, server 3"));
+                .anyMatch(concern ->
+                        concern.startsWith("the servers do not agree that server 2 leads (server 3 leads too)"));
     }
 
     @Test
