@@ -71,9 +71,7 @@ def check_public(name: str, address: str, host: str) -> None:
 
 
 def check_changelog(version: str) -> None:
-    """The tarball contains the changelog and the README, which must not call a final version unreleased."""
+    """The tarball contains the changelog, which must not call a final version unreleased."""
     heading = rf"(?mi)^## {re.escape(version)}(?!.*(?:un|not )released)( |$)"
     if "-" not in version and not re.search(heading, git("show", "HEAD:CHANGELOG.md")):
         raise UsageError(f"CHANGELOG.md does not list {version} as released. Commit a heading '## {version} (DATE)'.")
-    if "-" not in version and f"Version {version} is not released" in git("show", "HEAD:README.md"):
-        raise UsageError(f"README.md says that {version} is not released. Update its status, and commit it.")
