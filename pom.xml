@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.matriarch</groupId>
   <artifactId>matriarch</artifactId>
-  <version>0.4.0-SNAPSHOT</version>
+  <version>0.4.0</version>
   <packaging>pom</packaging>
   <name>Matriarch</name>
   <description>Leader election and coordination, drop-in compatible with ZooKeeper</description>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.matriarch</groupId>
     <artifactId>matriarch</artifactId>
-    <version>0.4.0-SNAPSHOT</version>
+    <version>0.4.0</version>
   </parent>
   <!-- tooling/publish/server builds the published matriarch-server artifact from this module. -->
   <artifactId>matriarch-server-classes</artifactId>

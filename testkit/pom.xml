@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.matriarch</groupId>
     <artifactId>matriarch</artifactId>
-    <version>0.4.0-SNAPSHOT</version>
+    <version>0.4.0</version>
   </parent>
   <!-- tooling/publish/testkit builds the published matriarch-testkit artifact from this module. -->
   <artifactId>matriarch-testkit-classes</artifactId>

@@ -15,7 +15,7 @@
     <dependency>
       <groupId>io.matriarch</groupId>
       <artifactId>matriarch-candidate</artifactId>
-      <version>0.4.0-SNAPSHOT</version>
+      <version>0.4.0</version>
     </dependency>
     <dependency>
       <groupId>com.zaxxer</groupId>

@@ -16,7 +16,7 @@
     <dependency>
       <groupId>io.matriarch</groupId>
       <artifactId>matriarch-candidate</artifactId>
-      <version>0.4.0-SNAPSHOT</version>
+      <version>0.4.0</version>
     </dependency>
     <!-- end snippet -->
     <!-- Only service discovery needs Jackson. -->
@@ -28,7 +28,7 @@
     <dependency>
       <groupId>io.matriarch</groupId>
       <artifactId>matriarch-testkit</artifactId>
-      <version>0.4.0-SNAPSHOT</version>
+      <version>0.4.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>

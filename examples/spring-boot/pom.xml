@@ -19,7 +19,7 @@
     <dependency>
       <groupId>io.matriarch</groupId>
       <artifactId>matriarch-spring-boot-starter</artifactId>
-      <version>0.4.0-SNAPSHOT</version>
+      <version>0.4.0</version>
     </dependency>
     <!-- end snippet -->
     <!-- Optional: health and metrics. -->
@@ -30,7 +30,7 @@
     <dependency>
       <groupId>io.matriarch</groupId>
       <artifactId>matriarch-testkit</artifactId>
-      <version>0.4.0-SNAPSHOT</version>
+      <version>0.4.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>

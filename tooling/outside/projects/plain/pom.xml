@@ -3,7 +3,7 @@
   <groupId>org.example</groupId><artifactId>plain</artifactId><version>1</version>
   <properties><maven.compiler.release>25</maven.compiler.release><project.build.sourceEncoding>UTF-8</project.build.sourceEncoding></properties>
   <dependencyManagement><dependencies>
-    <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-bom</artifactId><version>0.4.0-SNAPSHOT</version><type>pom</type><scope>import</scope></dependency>
+    <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-bom</artifactId><version>0.4.0</version><type>pom</type><scope>import</scope></dependency>
     <!-- As in Spring Boot 3.5. The server's own Jackson would fail with these annotations. -->
     <dependency><groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>2.19.4</version><type>pom</type><scope>import</scope></dependency>
   </dependencies></dependencyManagement>
