@@ -21,6 +21,10 @@ final class CandidateFilter {
     private final RoundVotes heard;
 
     private final Set<ServerId> tracedAsPassedOver = new TreeSet<>();
+
+    /** The voters whose latest notification does not list this server as a voter. */
+    private final Set<ServerId> lackingSelf = new TreeSet<>();
+
     private Candidacy candidacy;
 
     /** This server yields at most once in an election, so that yielding cannot prevent a result. */
@@ -74,20 +78,27 @@ final class CandidateFilter {
      * Withdraws this server's candidacy if {@code offered} has the same history, and comes from a voter whose server list lacks this
      * server. That happens while zoo.cfg is changed on one server at a time. Such a voter never counts a vote for this server, and its
      * own candidate loses only by its ID, so neither would get a quorum that needs both sides. Returns whether this server withdrew.
-     *
-     * @param members the sender's configuration
      */
-    boolean yieldTo(Vote offered, @Nullable String members) {
+    boolean yieldTo(ServerId from, Vote offered) {
         boolean isTie = offered.zxid().equals(ownVote.zxid()) && offered.peerEpoch() == ownVote.peerEpoch();
         if (candidacy != Candidacy.STANDING
                 || !isTie
                 || !ownVote.isGreaterThan(offered)
                 || !beats(offered, abstention())
-                || !lacksSelf(members)) {
+                || !lackingSelf.contains(from)) {
             return false;
         }
         candidacy = Candidacy.YIELDED;
         return true;
+    }
+
+    /** Records the configuration in a voter's notification. */
+    void noteMembers(ServerId from, @Nullable String members) {
+        if (lacksSelf(members)) {
+            lackingSelf.add(from);
+        } else {
+            lackingSelf.remove(from);
+        }
     }
 
     private boolean lacksSelf(@Nullable String members) {
@@ -185,11 +196,15 @@ final class CandidateFilter {
 
     /**
      * Whether this server may count itself as a supporter of the leader in {@code vote}. It may not if its own history is newer, if it
-     * recently failed to join that leader, or if it has lost its disk and with it any promise to a later leader (ZAB-21).
+     * recently failed to join that leader, or if it has lost its disk and with it any promise to a later leader (ZAB-21). Nor may it
+     * if that leader does not list it: such a leader can have raised its epoch alone, so its vote says nothing about committed writes.
      */
     boolean wouldFollow(Vote vote) {
         boolean isHistoryAbove = ownVote.peerEpoch() > vote.peerEpoch()
                 || (ownVote.peerEpoch() == vote.peerEpoch() && ownVote.zxid().isAfter(vote.zxid()));
-        return !isHistoryAbove && !ownVote.equals(Vote.OF_EMPTY_VOTER) && !isPassedOver(vote.leader());
+        return !isHistoryAbove
+                && !ownVote.equals(Vote.OF_EMPTY_VOTER)
+                && !isPassedOver(vote.leader())
+                && !lackingSelf.contains(vote.leader());
     }
 }

@@ -173,6 +173,7 @@ public final class FastElectionAttempt implements ElectionAttempt {
             return received.isLooking() ? new NonVoterQuery(from) : RecordedInput.FACTS;
         }
         announcements.heard(from);
+        candidates.noteMembers(from, n.config());
         if (received.isLooking() && received.vote().isAbstention()) {
             return recordAbstention(from, n.round());
         }
@@ -183,7 +184,7 @@ public final class FastElectionAttempt implements ElectionAttempt {
         out.trace(new TraceEvent.VoteReceived(from, n.state(), received.vote().inRound(n.round())));
         boolean isCampaigning =
                 isCounting() && !agreement.isReached() && candidate().equals(self);
-        if (isCampaigning && received.isLooking() && candidates.yieldTo(received.vote(), n.config())) {
+        if (isCampaigning && received.isLooking() && candidates.yieldTo(from, received.vote())) {
             return candidateLost("the server list of server " + from + " lacks this server");
         }
         return recordVote(from, received);

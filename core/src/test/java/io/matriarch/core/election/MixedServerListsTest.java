@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.port.Effect;
 import io.matriarch.wire.election.Notification;
+import io.matriarch.wire.election.PeerState;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +14,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Elections while zoo.cfg grows from three servers to four. Server 1 is down, and server 3 still has the old list (ELECTION-2.5). */
+/** Elections among servers whose zoo.cfg files list different servers (ELECTION-2.5). */
 class MixedServerListsTest {
     private final Map<Long, ElectionFixture> servers = new TreeMap<>();
 
@@ -41,8 +42,32 @@ class MixedServerListsTest {
         assertThat(servers.get(4L).gaveUp()).isEmpty();
     }
 
+    /** Server 3 has raised its epoch by itself, and lacks the writes that servers 1 and 2 have committed since (ELECTION-F8). */
+    @Test
+    void aLeaderThatDoesNotListThisServer_getsNoQuorumFromIt() {
+        ElectionFixture one = new ElectionFixture(1, 3).looking(vote(1, 10, 1));
+        String alone = "server.3=c:1:2:participant";
+
+        one.receives(3, leaderListing(alone));
+        assertThat(one.decidedFor()).isNull();
+
+        one.receives(3, leaderListing(alone + "\nserver.1=a:1:2:observer"));
+        assertThat(one.decidedFor()).isNull();
+
+        one.receives(3, leaderListing(alone + "\nserver.1=a:1:2:participant"));
+        assertThat(one.decidedFor()).isEqualTo(3);
+    }
+
+    private static Notification leaderListing(String members) {
+        Vote vote = vote(3, 4, 2);
+        return new Notification(
+                PeerState.LEADING, vote.leader(), vote.zxid(), 1, vote.peerEpoch(), Notification.VERSION, members);
+    }
+
     /**
-     * Delivers notifications in an order that only preserves that of each link. It runs for two seconds, because server 3 can count an
+     * Runs an election while zoo.cfg grows from three servers to four. Server 1 is down, and server 3 still has the old list.
+     *
+     * <p>Delivers notifications in an order that only preserves that of each link. It runs for two seconds, because server 3 can count an
      * early vote of server 2, and then holds that agreement for 1.5 s.
      */
     private void run(int seed, long zxidOfFourth) {
