@@ -60,7 +60,7 @@ final class RivalLeaders {
 
     /**
      * Returns whether {@code other} counts itself and the leader as voters, but does not follow it. A server that is being added has no
-     * epoch yet, and one from before a recovery has another ensemble ID.
+     * epoch yet, and one from before a recovery is no longer a member.
      */
     private static boolean isVoterLeftOut(ServerReport other, ServerReport leader) {
         Configuration own = other.view().members();
@@ -69,7 +69,8 @@ final class RivalLeaders {
                 && isVoter(own, leader)
                 && !Objects.equals(other.leader(), leader.sid())
                 && other.epoch() > 0
-                && !other.view().hasOtherEnsembleId(leader.view());
+                && !other.view().hasOtherEnsembleId(leader.view())
+                && !leader.view().ensemble().isFormerEpoch(other.epoch());
     }
 
     private static boolean isVoter(Configuration members, ServerReport server) {

@@ -75,6 +75,16 @@ class DifferingViewsTest {
         }
     }
 
+    /** An ensemble with a ZooKeeper voter has no ID. */
+    @Test
+    void recoveredLeader_isNotDisputedByAFormerMemberWithoutAnId() {
+        ServerReport leader =
+                listing(leading(1, ZXID), 1, EnsembleId.ofRecovery(5, 0).value());
+
+        assertThat(ensemble(ONE, leader, listing(looking(2, 4), 3)).soleLeader())
+                .isEqualTo(leader);
+    }
+
     /** The later leader is server 3, which the lone server's membership hides from discovery. */
     @Test
     void followerOfALaterLeader_isAWarning() {
