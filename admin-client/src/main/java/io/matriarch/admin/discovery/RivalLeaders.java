@@ -25,7 +25,7 @@ final class RivalLeaders {
                 .orElse(null);
     }
 
-    /** Returns the last clause of a message about two leaders. A membership of one is newer than that of the others, so it can spread. */
+    /** Returns the last clause of a message about a disputed leader. */
     static String advice(EnsembleReport ensemble) {
         String separate = ensemble.whyNotOneEnsemble();
         if (separate != null) {
@@ -36,7 +36,7 @@ final class RivalLeaders {
                 .findFirst()
                 .map(server -> "; " + server.name()
                         + " lists only itself as a voter: unless you have removed the others," + " stop "
-                        + server.name() + " now, because they can adopt its data in their next election")
+                        + server.name() + " now, because they do not get its writes")
                 .orElse("; retry, and if this persists, check the network and each server's server.N lines");
     }
 

@@ -34,19 +34,19 @@ public record FailoverForecast(
                     server -> server.standing() == null || server.standing().stands())
             .thenComparing(ServerReport.BY_VOTE);
 
-    /** Like {@link #of(EnsembleReport, ServerReport, Collection)}, but returns null if too few servers were read. */
+    /** Like {@link #of(EnsembleReport, ServerReport, Collection)}, but returns null when {@link #afterPast} does. */
     static @Nullable FailoverForecast ifKnown(EnsembleReport ensemble, Collection<String> journals) {
         return ensemble.leader() == null ? null : afterPast(ensemble, PastElections.tookMicros(journals));
     }
 
     /**
-     * Returns the forecast, or null if too few servers were read.
+     * Returns the forecast, or null if too few servers were read or they disagree on the leader.
      *
      * @param took the durations of past elections in microseconds, oldest first
      */
     static @Nullable FailoverForecast afterPast(EnsembleReport ensemble, List<Long> took) {
         ServerReport leader = ensemble.leader();
-        if (leader == null) {
+        if (leader == null || ensemble.whyLeaderIsContested() != null) {
             return null;
         }
         List<ServerReport> left = ensemble.servingVotersWithout(leader);

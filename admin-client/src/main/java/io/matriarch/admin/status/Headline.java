@@ -18,6 +18,8 @@ public final class Headline {
                     .toList());
         } else if (ensemble.whyNotOneEnsemble() != null) {
             return "The servers do not form one ensemble";
+        } else if (ensemble.describeRivalLeader() != null) {
+            return "The servers do not agree on the leader";
         }
         return capital(leadership(ensemble)) + "; " + service(ensemble);
     }

@@ -219,6 +219,13 @@ class StatusTest {
     }
 
     @Test
+    void disputedLeader_hasNoForecast() {
+        EnsembleReport report = ensemble(following(1, ZXID), leading(2, ZXID), leading(3, ZXID));
+
+        assertThat(FailoverForecast.afterPast(report, List.of())).isNull();
+    }
+
+    @Test
     void unqueriedMember_isNamed() {
         assertThat(concerns(following(2, ZXID), leading(3, ZXID)))
                 .contains("server 1 was not queried: add its client address to --servers, or use --config");

@@ -54,7 +54,7 @@ final class StatusText {
             out.println();
             printWrapped("", tree.text());
         }
-        if (leader != null && forecast != null && ensemble.whyNotOneEnsemble() == null) {
+        if (leader != null && forecast != null) {
             out.println();
             printWrapped("", forecast.text(leader));
         }
@@ -173,7 +173,8 @@ final class StatusText {
         if (server.role() == null) {
             return "standalone";
         }
-        return ensemble.isMember(server) ? server.role().name().toLowerCase(Locale.ROOT) : "non-member";
+        boolean mayBeMember = ensemble.isMember(server) || ensemble.describeRivalLeader() != null;
+        return mayBeMember ? server.role().name().toLowerCase(Locale.ROOT) : "non-member";
     }
 
     /** A ZooKeeper server reports no zxid while it is not serving, and a server without a database has none. */

@@ -27,6 +27,17 @@ class StatusTextTest {
     }
 
     @Test
+    void disputedLeader_isNotPresentedAsTheEnsemble() {
+        EnsembleReport report = ensemble("server.1=a:1:2", leading(1, ZXID), following(2, ZXID), leading(3, ZXID));
+        StringWriter out = new StringWriter();
+        new StatusText(new PrintWriter(out)).print(report, null, List.of());
+
+        assertThat(out.toString())
+                .startsWith("The servers do not agree on the leader")
+                .doesNotContain("non-member");
+    }
+
+    @Test
     void healthyEnsemble_printsATableAndAForecast() {
         EnsembleReport report = ensemble(following(1, ZXID - 2), following(2, ZXID), leading(3, ZXID));
         StringWriter out = new StringWriter();
