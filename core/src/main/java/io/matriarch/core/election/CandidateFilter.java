@@ -5,7 +5,9 @@ import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.quorum.QuorumVerifier;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.ServerId;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -22,8 +24,8 @@ final class CandidateFilter {
 
     private final Set<ServerId> tracedAsPassedOver = new TreeSet<>();
 
-    /** The voters whose latest notification does not list this server as a voter. */
-    private final Set<ServerId> lackingSelf = new TreeSet<>();
+    /** The configuration in each voter's latest notification. */
+    private final Map<ServerId, @Nullable String> membersByVoter = new TreeMap<>();
 
     private Candidacy candidacy;
 
@@ -85,7 +87,7 @@ final class CandidateFilter {
                 || !isTie
                 || !ownVote.isGreaterThan(offered)
                 || !beats(offered, abstention())
-                || !lackingSelf.contains(from)) {
+                || !lacksSelf(from)) {
             return false;
         }
         candidacy = Candidacy.YIELDED;
@@ -94,14 +96,11 @@ final class CandidateFilter {
 
     /** Records the configuration in a voter's notification. */
     void noteMembers(ServerId from, @Nullable String members) {
-        if (lacksSelf(members)) {
-            lackingSelf.add(from);
-        } else {
-            lackingSelf.remove(from);
-        }
+        membersByVoter.put(from, members);
     }
 
-    private boolean lacksSelf(@Nullable String members) {
+    private boolean lacksSelf(ServerId voter) {
+        String members = membersByVoter.get(voter);
         if (members == null
                 || members.isEmpty()
                 || members.equals(election.membership().committed().text())) {
@@ -205,6 +204,6 @@ final class CandidateFilter {
         return !isHistoryAbove
                 && !ownVote.equals(Vote.OF_EMPTY_VOTER)
                 && !isPassedOver(vote.leader())
-                && !lackingSelf.contains(vote.leader());
+                && !lacksSelf(vote.leader());
     }
 }
