@@ -50,6 +50,19 @@ public record EnsembleReport(
         return RivalLeaders.describe(this);
     }
 
+    /** Names a standalone server that responds next to another server, with advice. Returns null if there is none. */
+    public @Nullable String describeStrayStandalone() {
+        List<ServerReport> responding =
+                servers.stream().filter(server -> server.failure() == null).toList();
+        return responding.stream()
+                .filter(server -> server.isStandalone() && responding.size() > 1)
+                .findFirst()
+                .map(server ->
+                        server.address() + " is a standalone server, which does not share the data of the others;"
+                                + " stop it, or list only one ensemble in --servers")
+                .orElse(null);
+    }
+
     /** Returns why the servers may have more than one leader or be more than one ensemble, or null if nothing shows that. */
     public @Nullable String whyLeaderIsContested() {
         String separate = whyNotOneEnsemble();

@@ -81,8 +81,14 @@ public final class LeaderTransfer {
         servers.forEach(other -> addresses.put(other, null));
         EnsembleDiscovery discovery = new EnsembleDiscovery(network, addresses);
         Result result = transfer(network, server, discovery, target);
-        // A server with a wrong configuration can lead by itself, beside the leader of the others.
-        String doubt = result.outcome() == Outcome.DONE ? discovery.report().whyLeaderIsContested() : null;
+        if (result.outcome() == Outcome.UNKNOWN) {
+            return result;
+        }
+        // A server with a wrong configuration can lead by itself. It then accepts and refuses targets that the others
+        // would not.
+        EnsembleReport report = discovery.report();
+        String stray = report.describeStrayStandalone();
+        String doubt = stray != null ? stray : report.whyLeaderIsContested();
         return doubt == null
                 ? result
                 : new Result(

@@ -70,18 +70,12 @@ final class LeaderLocator {
         Map<Address, @Nullable Long> addresses = new LinkedHashMap<>();
         live.servers().forEach(address -> addresses.put(address, null));
         EnsembleReport report = EnsembleReport.of(network, addresses);
-        List<ServerReport> responding = report.servers().stream()
-                .filter(server -> server.failure() == null)
-                .toList();
-        ServerReport standalone = responding.stream()
+        ServerReport leader = report.servers().stream()
                 .filter(ServerReport::isStandalone)
                 .findFirst()
-                .orElse(null);
-        ServerReport leader = standalone != null ? standalone : report.leader();
-        String doubt = standalone != null && responding.size() > 1
-                ? standalone.address() + " is a standalone server, which does not share the data of the others;"
-                        + " stop it, or list only one ensemble in --servers"
-                : report.describeRivalLeader();
+                .orElse(report.leader());
+        String stray = report.describeStrayStandalone();
+        String doubt = stray != null ? stray : report.describeRivalLeader();
         if (report.isUnreachable()) {
             throw new RestoreException("Cannot find the leader of " + live + ": " + report.describeFailures() + ".");
         } else if (doubt != null) {

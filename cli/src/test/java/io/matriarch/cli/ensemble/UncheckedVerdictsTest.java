@@ -115,6 +115,19 @@ class UncheckedVerdictsTest {
         assertThat(out.toString()).contains("do not agree");
     }
 
+    /** The first listed server answers for itself, whether it accepts the target or not. */
+    @ParameterizedTest
+    @ValueSource(strings = {"1", "2"})
+    void transferThroughAStandaloneServerBesideOthers_isUnknown(String target) throws Exception {
+        String both = start(1, "") + "," + start(2, "standaloneEnabled=false\n" + lines(2).getLast());
+        awaitServing();
+
+        assertThat(run("transfer-leader", "--to", target, "--servers", both))
+                .as("%s", out)
+                .isEqualTo(2);
+        assertThat(out.toString()).contains("is a standalone server");
+    }
+
     @Test
     void twoLeaders_preventEveryChange() throws Exception {
         String all = String.join(",", startTwoLeaders());
