@@ -44,7 +44,7 @@ record EnsembleFacts(List<Member> members, Optional<Leadership> leadership, Data
         Member and(Member later) {
             return new Member(
                     id,
-                    isVoter,
+                    isVoter && later.isVoter,
                     condition == later.condition ? condition : Condition.UNCERTAIN,
                     isRefusing && later.isRefusing);
         }

@@ -77,7 +77,27 @@ final class EnsembleProbe {
             boolean isRefusing = ensemble.mistakes(host).contains(Mistake.CONNECTION_LIMIT) && refusesOperator(host);
             members.add(new Member(host.id(), !ensemble.isObserver(host), condition, isRefusing));
         }
-        return new EnsembleFacts(members, leadership, data(members), mistakes());
+        return new EnsembleFacts(withoutAdopters(members), leadership, data(members), mistakes());
+    }
+
+    /** With {@code reconfig}, a server that shares the data of one that lists only itself has adopted that list, and no longer votes. */
+    private List<Member> withoutAdopters(List<Member> members) {
+        List<Integer> alone = ensemble.members().stream()
+                .filter(host -> ensemble.mistakes(host).contains(Mistake.NO_PEERS))
+                .map(ServerHost::id)
+                .toList();
+        boolean isAdopted = mayAdoptMembership()
+                && members.stream()
+                        .anyMatch(member -> alone.contains(member.id()) && member.condition() == Condition.SERVING);
+        return members.stream()
+                .map(member -> isAdopted && member.condition() == Condition.SERVING && !alone.contains(member.id())
+                        ? new Member(member.id(), false, member.condition(), member.isRefusing())
+                        : member)
+                .toList();
+    }
+
+    private boolean mayAdoptMembership() {
+        return ensemble.topology().isDynamic() && mistakes().contains(Mistake.NO_PEERS);
     }
 
     /**
@@ -90,7 +110,8 @@ final class EnsembleProbe {
         Data data = earlier == Data.EQUAL && step.stream().noneMatch(OperatorEvent::changesDisks)
                 ? Data.EQUAL
                 : Data.UNCERTAIN;
-        List<ServerHost> hosts = step.stream().anyMatch(OperatorEvent::changesMembers) ? List.of() : ensemble.members();
+        boolean mayChangeMembers = mayAdoptMembership() || step.stream().anyMatch(OperatorEvent::changesMembers);
+        List<ServerHost> hosts = mayChangeMembers ? List.of() : ensemble.members();
         long cutNanos = System.nanoTime();
         // A server that has noticed a cut cannot serve again until the link is repaired.
         List<ServerHost> isolated = hosts.stream()
