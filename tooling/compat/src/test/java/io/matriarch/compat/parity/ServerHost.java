@@ -9,6 +9,7 @@ import io.matriarch.harness.ensemble.ServerProcess;
 import io.matriarch.harness.ensemble.ServerStatus;
 import java.io.File;
 import java.io.IOException;
+import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 
 /** One server on its own host, with its own disk, host name and resolver. Overlapping events may call it concurrently. */
@@ -71,6 +73,22 @@ public final class ServerHost {
 
     Path directory() {
         return process.directory();
+    }
+
+    /** Returns whether the server has stored a membership that lacks it. */
+    public boolean isRemovedInItsDynamicFile() {
+        String dynamic = properties(directory().resolve("zoo.cfg")).getProperty("dynamicConfigFile");
+        return dynamic != null && !properties(Path.of(dynamic)).containsKey("server." + id());
+    }
+
+    private static Properties properties(Path file) {
+        try (Reader reader = Files.newBufferedReader(file)) {
+            Properties properties = new Properties();
+            properties.load(reader);
+            return properties;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     public InetSocketAddress address(int port) {

@@ -75,29 +75,9 @@ final class EnsembleProbe {
                 leadership = glance.status().map(status -> new Leadership(host.id(), status.zxid() >>> Integer.SIZE));
             }
             boolean isRefusing = ensemble.mistakes(host).contains(Mistake.CONNECTION_LIMIT) && refusesOperator(host);
-            members.add(new Member(host.id(), !ensemble.isObserver(host), condition, isRefusing));
+            members.add(new Member(host.id(), isVoter(host), condition, isRefusing));
         }
-        return new EnsembleFacts(withoutAdopters(members), leadership, data(members), mistakes());
-    }
-
-    /** With {@code reconfig}, a server that shares the data of one that lists only itself has adopted that list, and no longer votes. */
-    private List<Member> withoutAdopters(List<Member> members) {
-        List<Integer> alone = ensemble.members().stream()
-                .filter(host -> ensemble.mistakes(host).contains(Mistake.NO_PEERS))
-                .map(ServerHost::id)
-                .toList();
-        boolean isAdopted = mayAdoptMembership()
-                && members.stream()
-                        .anyMatch(member -> alone.contains(member.id()) && member.condition() == Condition.SERVING);
-        return members.stream()
-                .map(member -> isAdopted && member.condition() == Condition.SERVING && !alone.contains(member.id())
-                        ? new Member(member.id(), false, member.condition(), member.isRefusing())
-                        : member)
-                .toList();
-    }
-
-    private boolean mayAdoptMembership() {
-        return ensemble.topology().isDynamic() && mistakes().contains(Mistake.NO_PEERS);
+        return new EnsembleFacts(members, leadership, data(members), mistakes());
     }
 
     /**
@@ -110,8 +90,7 @@ final class EnsembleProbe {
         Data data = earlier == Data.EQUAL && step.stream().noneMatch(OperatorEvent::changesDisks)
                 ? Data.EQUAL
                 : Data.UNCERTAIN;
-        boolean mayChangeMembers = mayAdoptMembership() || step.stream().anyMatch(OperatorEvent::changesMembers);
-        List<ServerHost> hosts = mayChangeMembers ? List.of() : ensemble.members();
+        List<ServerHost> hosts = step.stream().anyMatch(OperatorEvent::changesMembers) ? List.of() : ensemble.members();
         long cutNanos = System.nanoTime();
         // A server that has noticed a cut cannot serve again until the link is repaired.
         List<ServerHost> isolated = hosts.stream()
@@ -128,7 +107,7 @@ final class EnsembleProbe {
                 } else if (isolated.contains(host) && ensemble.network().isUnchangedSince(cutNanos)) {
                     condition = Condition.NOT_SERVING;
                 }
-                members.add(new Member(host.id(), !ensemble.isObserver(host), condition, false));
+                members.add(new Member(host.id(), isVoter(host), condition, false));
             }
             return new EnsembleFacts(members, Optional.empty(), data, mistakes());
         };
@@ -142,6 +121,13 @@ final class EnsembleProbe {
         } catch (IOException e) {
             return false;
         }
+    }
+
+    /** With {@code reconfig}, a server can adopt the list of one that lists only itself. It is then no longer a voter. */
+    private boolean isVoter(ServerHost host) {
+        boolean mayHaveAdopted = mistakes().contains(Mistake.NO_PEERS)
+                && !ensemble.mistakes(host).contains(Mistake.NO_PEERS);
+        return !ensemble.isObserver(host) && !(mayHaveAdopted && host.isRemovedInItsDynamicFile());
     }
 
     private Set<Mistake> mistakes() {
