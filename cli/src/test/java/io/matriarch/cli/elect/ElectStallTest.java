@@ -17,9 +17,10 @@ import picocli.CommandLine;
 @VerifyTier
 @EnabledOnOs(OS.LINUX)
 class ElectStallTest {
+    private static final String DAEMON = "(sh -c 'trap : TERM; " + IDLE + "' & echo daemon $!);";
+
     /** A main process and a daemon, which both survive the stop signal. */
-    private static final String STUBBORN = "(sh -c 'trap : TERM; " + IDLE + "' & echo daemon $!);"
-            + " trap 'echo signaled' TERM; echo runs $$; " + IDLE;
+    private static final String STUBBORN = DAEMON + " trap 'echo signaled' TERM; echo runs $$; " + IDLE;
 
     @RegisterExtension
     final ElectFixture fixture = new ElectFixture();
@@ -52,13 +53,16 @@ class ElectStallTest {
         assertNextLeadsWithout(daemon.substring("daemon ".length()));
     }
 
+    /** The command suspends the JVM itself, so that the stall begins as soon after the stop signal as possible. */
     @Test
     void aDrainingCommandIsKilled_withoutASecondStopSignal() throws Exception {
-        RunningElect first = fixture.elect(STUBBORN, "--grace", "1h");
+        RunningElect first = fixture.elect(
+                DAEMON
+                        + " trap 'kill -s STOP $PPID; echo signaled' TERM; echo runs $$; while :; do sleep 1 & wait; done",
+                "--grace=1h");
         String pids = awaitProcesses(first);
         first.process().destroy();
         first.await("^signaled$");
-        first.signal("STOP");
         assertNextLeadsWithout(pids);
         first.signal("CONT");
         assertThat(first.await("^signaled$|stalled").group()).isEqualTo("stalled");

@@ -122,7 +122,7 @@ final class CommandGuard implements Witness {
                         .orElse(List.of()));
     }
 
-    /** Notifies the guard that a process has been asked to stop, so that it is not asked again. */
+    /** Notifies the guard that a process is about to be asked to stop, so that it is not asked again. */
     synchronized void markSignaled(long pid) {
         send("signaled " + pid);
     }

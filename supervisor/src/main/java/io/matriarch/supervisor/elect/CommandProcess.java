@@ -139,8 +139,10 @@ final class CommandProcess {
     private void sendStop(String signal, ProcessHandle process) {
         // After a stall, the guard has signaled all processes.
         if (!deadline.isStalled()) {
-            send(signal, process);
+            // The mark comes first, so that a stall between the two cannot repeat the signal. It leaves only the
+            // guard's SIGKILL.
             guard.markSignaled(process.pid());
+            send(signal, process);
         }
     }
 

@@ -8,7 +8,7 @@
 #   deadline STOP KILL NAME   send the stop signal NAME at the time STOP, and SIGKILL at KILL; the response is the report
 #   command PID   the command has started
 #   signal NAME PID   send a signal, which the JVM cannot do
-#   signaled PID  elect has asked this process to stop
+#   signaled PID  elect itself asks this process to stop
 #   ended         the command and its descendants have exited
 #   will ...      as in witness.sh, like "will-tls" and "executor"; "void" is also accepted, but gets no response here
 #
