@@ -97,6 +97,7 @@ final class EnsembleProbe {
                 .filter(host -> ensemble.mistakes(host).isEmpty() && ensemble.isCutOff(host))
                 .filter(host -> glance(host).condition() == Condition.NOT_SERVING)
                 .toList();
+        List<Boolean> votes = hosts.stream().map(this::isVoter).toList();
         long startNanos = System.nanoTime();
         return () -> {
             List<Member> members = new ArrayList<>();
@@ -109,7 +110,9 @@ final class EnsembleProbe {
                 }
                 members.add(new Member(host.id(), isVoter(host), condition, false));
             }
-            return new EnsembleFacts(members, Optional.empty(), data, mistakes());
+            boolean areVotersUnchanged =
+                    members.stream().map(Member::isVoter).toList().equals(votes);
+            return new EnsembleFacts(areVotersUnchanged ? members : List.of(), Optional.empty(), data, mistakes());
         };
     }
 
