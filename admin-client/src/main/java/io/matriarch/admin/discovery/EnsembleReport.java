@@ -50,12 +50,10 @@ public record EnsembleReport(
         return RivalLeaders.describe(this);
     }
 
-    /** Names a standalone server that responds next to another server, with advice. Returns null if there is none. */
+    /** Names a standalone server that is listed next to another, even a silent one, with advice. Returns null if there is none. */
     public @Nullable String describeStrayStandalone() {
-        List<ServerReport> responding =
-                servers.stream().filter(server -> server.failure() == null).toList();
-        return responding.stream()
-                .filter(server -> server.isStandalone() && responding.size() > 1)
+        return servers.stream()
+                .filter(server -> server.isStandalone() && servers.size() > 1)
                 .findFirst()
                 .map(server ->
                         server.address() + " is a standalone server, which does not share the data of the others;"

@@ -50,7 +50,9 @@ public final class LeaderTransfer {
         for (Address server : network.serversAt(servers)) {
             ServerReport report = query.report(server, null);
             boolean isMatriarch = report.standing() != null || report.version().contains("matriarch");
-            if (isMatriarch && report.isServing()) {
+            if (report.isStandalone()) {
+                return refuseStandalone(server, discovery(network, server, servers));
+            } else if (isMatriarch && report.isServing()) {
                 return completeThrough(network, server, servers, target);
             } else if (isMatriarch && leaderless == null) {
                 leaderless = server;
@@ -74,25 +76,48 @@ public final class LeaderTransfer {
                 : completeThrough(network, others.getFirst(), servers, target);
     }
 
+    private static EnsembleDiscovery discovery(Network network, Address first, List<Address> servers) {
+        Map<Address, @Nullable Long> addresses = new LinkedHashMap<>();
+        addresses.put(first, null);
+        servers.forEach(other -> addresses.put(other, null));
+        return new EnsembleDiscovery(network, addresses);
+    }
+
+    private static Result refuseStandalone(Address server, EnsembleDiscovery discovery) {
+        String stray = discovery.report().describeStrayStandalone();
+        return stray == null
+                ? new Result(Outcome.NOT_DONE, server + " is a standalone server, which has no elections")
+                : new Result(Outcome.UNKNOWN, stray);
+    }
+
     private static Result completeThrough(Network network, Address server, List<Address> servers, long target)
             throws InterruptedException {
-        Map<Address, @Nullable Long> addresses = new LinkedHashMap<>();
-        addresses.put(server, null);
-        servers.forEach(other -> addresses.put(other, null));
-        EnsembleDiscovery discovery = new EnsembleDiscovery(network, addresses);
+        EnsembleDiscovery discovery = discovery(network, server, servers);
         Result result = transfer(network, server, discovery, target);
         if (result.outcome() == Outcome.UNKNOWN) {
             return result;
         }
-        // A server with a wrong configuration can lead by itself. It then accepts and refuses targets that the others
-        // would not.
-        EnsembleReport report = discovery.report();
-        String stray = report.describeStrayStandalone();
-        String doubt = stray != null ? stray : report.whyLeaderIsContested();
+        String doubt = doubtAboutLeader(discovery.report());
         return doubt == null
                 ? result
                 : new Result(
                         Outcome.UNKNOWN, result.message() + ", but " + doubt + ": see 'matriarch ensemble status'");
+    }
+
+    /** A server with a wrong configuration can lead by itself. It then accepts and refuses targets that the others would not. */
+    private static @Nullable String doubtAboutLeader(EnsembleReport report) {
+        String stray = report.describeStrayStandalone();
+        String doubt = stray != null ? stray : report.whyLeaderIsContested();
+        ServerReport leader = report.leader();
+        if (doubt != null || leader == null || report.voterCount() != 1) {
+            return doubt;
+        }
+        return report.servers().stream()
+                .filter(other -> other.failure() != null && !report.isMember(other))
+                .findFirst()
+                .map(other -> leader.name() + " is the only voter in its own configuration, which lacks "
+                        + other.address() + ", and that server did not respond")
+                .orElse(null);
     }
 
     private static Result transfer(Network network, Address server, EnsembleDiscovery discovery, long target)

@@ -128,6 +128,36 @@ class UncheckedVerdictsTest {
         assertThat(out.toString()).contains("is a standalone server");
     }
 
+    /** A standalone server calls itself server 1, whatever its myid is. */
+    @ParameterizedTest
+    @ValueSource(strings = {"1", "3"})
+    void standaloneServer_hasNoLeadershipToTransfer(String target) throws Exception {
+        String server = start(3, "");
+        awaitServing();
+
+        assertThat(run("transfer-leader", "--to", target, "--servers", server))
+                .as("%s", out)
+                .isEqualTo(1);
+        assertThat(out.toString()).contains("is a standalone server").doesNotContain("server " + target);
+    }
+
+    /** The silent server may be the real leader, with writes that the other one lacks. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void transferToAServerThatRunsAloneBesideASilentOne_isUnknown(boolean isStandalone) throws Exception {
+        String alone = start(1, isStandalone ? "" : "standaloneEnabled=false\n" + lines(1).getFirst());
+        String silent = "127.0.0.1:" + FreePorts.next();
+        awaitServing();
+
+        assertThat(run("transfer-leader", "--to", "1", "--servers", silent + "," + alone))
+                .as("%s", out)
+                .isEqualTo(2);
+        assertThat(out.toString()).contains(isStandalone ? "is a standalone server" : "is the only voter");
+        assertThat(run("transfer-leader", "--to", "1", "--servers", alone))
+                .as("%s", out)
+                .isEqualTo(isStandalone ? 1 : 0);
+    }
+
     @Test
     void twoLeaders_preventEveryChange() throws Exception {
         String all = String.join(",", startTwoLeaders());
@@ -144,9 +174,13 @@ class UncheckedVerdictsTest {
         }));
     }
 
-    @Test
-    void restore_refusesAStandaloneServerBesideOthers() throws Exception {
-        String both = start(1, "") + "," + start(2, "standaloneEnabled=false\n" + lines(2).getLast());
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void restore_refusesAStandaloneServerBesideOthers(boolean doesOtherRun) throws Exception {
+        String other = doesOtherRun
+                ? start(2, "standaloneEnabled=false\n" + lines(2).getLast())
+                : "127.0.0.1:" + FreePorts.next();
+        String both = start(1, "") + "," + other;
         awaitServing();
 
         assertThat(execute(new RestoreCommand(), "--end-wait", "--yes", "--servers", both))
