@@ -57,7 +57,7 @@ public record EnsembleReport(
                 .findFirst()
                 .map(server ->
                         server.address() + " is a standalone server, which does not share the data of the others;"
-                                + " stop it, or list only one ensemble in --servers")
+                                + " list only that server if this is intended, and otherwise stop it")
                 .orElse(null);
     }
 

@@ -6,6 +6,7 @@ import io.matriarch.admin.connection.FourLetterWord;
 import io.matriarch.admin.connection.Network;
 import io.matriarch.admin.connection.TimeLimit;
 import io.matriarch.admin.report.Outcome;
+import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.request.acl.SessionToken;
 import java.io.IOException;
 import java.security.SecureRandom;
@@ -109,15 +110,15 @@ public final class LeaderTransfer {
         String stray = report.describeStrayStandalone();
         String doubt = stray != null ? stray : report.whyLeaderIsContested();
         ServerReport leader = report.leader();
-        if (doubt != null || leader == null || report.voterCount() != 1) {
+        Configuration members = report.configuration();
+        if (doubt != null || leader == null || members == null || report.voterCount() != 1) {
             return doubt;
         }
+        boolean hasMoreServers = report.servers().size() > members.members().size();
         return report.servers().stream()
-                .filter(other -> other.failure() != null && !report.isMember(other))
-                .findFirst()
-                .map(other -> leader.name() + " is the only voter in its own configuration, which lacks "
-                        + other.address() + ", and that server did not respond")
-                .orElse(null);
+                        .anyMatch(other -> other.failure() != null && (hasMoreServers || !report.isMember(other)))
+                ? leader.name() + " is the only voter in its own configuration, and a server outside it did not respond"
+                : null;
     }
 
     private static Result transfer(Network network, Address server, EnsembleDiscovery discovery, long target)

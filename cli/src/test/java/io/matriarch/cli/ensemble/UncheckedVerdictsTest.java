@@ -158,6 +158,21 @@ class UncheckedVerdictsTest {
                 .isEqualTo(isStandalone ? 1 : 0);
     }
 
+    /** The server lines have no client ports, so any one silent address can be the observer. */
+    @Test
+    void silentObserver_explainsOnlyOneSilentAddress() throws Exception {
+        String voter = start(1, String.join("\n", lines(2)) + ":observer\nstandaloneEnabled=false");
+        String both = voter + ",127.0.0.1:" + FreePorts.next();
+        awaitServing();
+
+        assertThat(run("transfer-leader", "--to", "1", "--servers", both))
+                .as("%s", out)
+                .isZero();
+        assertThat(run("transfer-leader", "--to", "1", "--servers", both + ",127.0.0.1:" + FreePorts.next()))
+                .as("%s", out)
+                .isEqualTo(2);
+    }
+
     @Test
     void twoLeaders_preventEveryChange() throws Exception {
         String all = String.join(",", startTwoLeaders());
