@@ -8,6 +8,7 @@ import io.matriarch.server.MatriarchServer;
 import io.matriarch.server.config.ServerConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -83,6 +84,28 @@ class ServiceNameTest {
         assertThat(run("shell" + NAME + " get /app").output(0)).contains("kept");
         assertThat(run("ensemble verify" + NAME).output(2)).contains("only 2 of 3 servers were compared");
         assertThat(run("explain" + NAME).output(0)).doesNotContain("duplicate");
+    }
+
+    /** The silent addresses may be the members that its configuration has lost. */
+    @Test
+    void transferToAServerThatRunsAlone_isUnknown() throws Exception {
+        int port = FreePorts.next();
+        Path data = Files.createDirectory(directory.resolve("alone"));
+        Files.writeString(data.resolve("myid"), "1\n");
+        String config = String.join(
+                "\n",
+                "initLimit=10\nsyncLimit=5\nstandaloneEnabled=false\nadmin.enableServer=false\ndataDir=" + data,
+                "clientPort=" + port + "\nclientPortAddress=127.0.0.12",
+                "server.1=127.0.0.12:" + FreePorts.next() + ":" + FreePorts.next());
+        try (MatriarchServer alone =
+                MatriarchServer.start(ServerConfig.load(Files.writeString(data.resolve("zoo.cfg"), config)))) {
+            assertThat(alone.awaitServing(Duration.ofSeconds(90))).isTrue();
+
+            run("ensemble transfer-leader --to 1 --servers 127.0.0.12:" + port).output(0);
+            assertThat(run("ensemble transfer-leader --to 1 --servers zk.test:" + port)
+                            .output(2))
+                    .contains("is the only voter", "127.0.0.11:" + port, "127.0.0.13:" + port);
+        }
     }
 
     private static CommandJvm run(String line) throws Exception {

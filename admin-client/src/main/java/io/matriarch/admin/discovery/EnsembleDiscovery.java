@@ -47,6 +47,9 @@ public final class EnsembleDiscovery {
     /** The addresses of a name that the last query has found to be no further server. */
     private final Set<Address> redundant = new HashSet<>();
 
+    /** The addresses of a responding name that were silent in the last query, and that no member accounts for. */
+    private final List<Address> silentAliases = new ArrayList<>();
+
     /** The views that sessions have read during the current query, so that each server gets one session. */
     private final Map<Address, OwnView> views = new ConcurrentHashMap<>();
 
@@ -132,10 +135,16 @@ public final class EnsembleDiscovery {
         return List.copyOf(addresses);
     }
 
+    /** Returns the silent addresses that the last report omits. They are no further servers, unless the membership is wrong. */
+    List<Address> silentAliases() {
+        return List.copyOf(silentAliases);
+    }
+
     /** Queries the ensemble. Blocks until the slowest query completes. */
     public EnsembleReport report() {
         resolveNames();
         views.clear();
+        silentAliases.clear();
         Map<Address, @Nullable Long> known = new LinkedHashMap<>(given);
         known.putAll(discovered);
         List<ServerReport> servers = queryAll(known);
@@ -202,13 +211,17 @@ public final class EnsembleDiscovery {
     }
 
     /** Drops the addresses of a responding name that are down and belong to no further member, as on a host with several interfaces. */
-    private static void removeSilentAliases(List<ServerReport> servers) {
+    private void removeSilentAliases(List<ServerReport> servers) {
         List<ServerReport> responding =
                 servers.stream().filter(server -> server.failure() == null).toList();
-        servers.removeIf(server -> server.failure() != null
-                && responding.stream()
-                        .anyMatch(other -> sharesName(server, other)
-                                && (server.sid() == null || Objects.equals(server.sid(), other.sid()))));
+        List<ServerReport> aliases = servers.stream()
+                .filter(server -> server.failure() != null
+                        && responding.stream()
+                                .anyMatch(other -> sharesName(server, other)
+                                        && (server.sid() == null || Objects.equals(server.sid(), other.sid()))))
+                .toList();
+        servers.removeAll(aliases);
+        aliases.stream().filter(alias -> alias.sid() == null).forEach(alias -> silentAliases.add(alias.address()));
     }
 
     /** Keeps one report of each standalone server, and drops the addresses of its name that are down. */

@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Requests leadership transfers. A response is a line that starts with "done: " or "refused: ". */
@@ -98,7 +100,7 @@ public final class LeaderTransfer {
         if (result.outcome() == Outcome.UNKNOWN) {
             return result;
         }
-        String doubt = doubtAboutLeader(discovery.report());
+        String doubt = doubtAboutLeader(discovery);
         return doubt == null
                 ? result
                 : new Result(
@@ -106,7 +108,8 @@ public final class LeaderTransfer {
     }
 
     /** A server with a wrong configuration can lead by itself. It then accepts and refuses targets that the others would not. */
-    private static @Nullable String doubtAboutLeader(EnsembleReport report) {
+    private static @Nullable String doubtAboutLeader(EnsembleDiscovery discovery) {
+        EnsembleReport report = discovery.report();
         String stray = report.describeStrayStandalone();
         String doubt = stray != null ? stray : report.whyLeaderIsContested();
         ServerReport leader = report.leader();
@@ -114,11 +117,22 @@ public final class LeaderTransfer {
         if (doubt != null || leader == null || members == null || report.voterCount() != 1) {
             return doubt;
         }
-        boolean hasMoreServers = report.servers().size() > members.members().size();
-        return report.servers().stream()
-                        .anyMatch(other -> other.failure() != null && (hasMoreServers || !report.isMember(other)))
-                ? leader.name() + " is the only voter in its own configuration, and a server outside it did not respond"
-                : null;
+        List<ServerReport> silent = report.servers().stream()
+                .filter(server -> server.failure() != null)
+                .toList();
+        List<Address> aliases = discovery.silentAliases();
+        long possibleMembers =
+                report.servers().stream().filter(report::isMember).count() + aliases.size();
+        String addresses = Stream.concat(silent.stream().map(ServerReport::address), aliases.stream())
+                .map(Address::toString)
+                .collect(Collectors.joining(", "));
+        boolean isExplained = silent.stream().allMatch(report::isMember)
+                && possibleMembers <= members.members().size();
+        return addresses.isEmpty() || isExplained
+                ? null
+                : leader.name()
+                        + " is the only voter in its own configuration, which does not account for all silent addresses ("
+                        + addresses + ")";
     }
 
     private static Result transfer(Network network, Address server, EnsembleDiscovery discovery, long target)

@@ -168,9 +168,26 @@ class UncheckedVerdictsTest {
         assertThat(run("transfer-leader", "--to", "1", "--servers", both))
                 .as("%s", out)
                 .isZero();
-        assertThat(run("transfer-leader", "--to", "1", "--servers", both + ",127.0.0.1:" + FreePorts.next()))
+        String further = "127.0.0.1:" + FreePorts.next();
+        assertThat(run("transfer-leader", "--to", "1", "--servers", both + "," + further))
                 .as("%s", out)
                 .isEqualTo(2);
+        assertThat(out.toString()).contains("is the only voter", further);
+    }
+
+    /** Server 3 follows, but is not yet in the voter's file. */
+    @Test
+    void respondingNonMember_doesNotMakeASilentObserverSuspect() throws Exception {
+        List<String> lines = lines(3);
+        String silent = "127.0.0.1:" + FreePorts.next();
+        String common = "standaloneEnabled=false\n" + lines.get(0) + "\n" + lines.get(1) + ":observer;" + silent;
+        String all = start(1, common) + "," + silent + ","
+                + start(3, common + "\n" + lines.get(2) + ":observer\npeerType=observer");
+        awaitServing();
+
+        assertThat(run("transfer-leader", "--to", "1", "--servers", all))
+                .as("%s", out)
+                .isZero();
     }
 
     @Test
