@@ -25,6 +25,7 @@ class ServiceNameTest {
     private static final int CLIENT_PORT = FreePorts.next();
     private static final int ADMIN_PORT = FreePorts.next();
     private static final String NAME = " --servers zk.test:" + CLIENT_PORT;
+    private static final String TRANSFER = "ensemble transfer-leader --to 1 --servers ";
 
     @TempDir
     static Path directory;
@@ -37,6 +38,8 @@ class ServiceNameTest {
                 127.0.0.13 zk.test
                 127.0.0.14 multihomed.test
                 127.0.0.12 multihomed.test
+                127.0.0.12 localhost
+                127.0.0.14 localhost
                 """);
         String ports = ":" + FreePorts.next() + ":" + FreePorts.next() + "\n";
         for (int id = 2; id <= 3; id++) {
@@ -89,23 +92,49 @@ class ServiceNameTest {
     /** The silent addresses may be the members that its configuration has lost. */
     @Test
     void transferToAServerThatRunsAlone_isUnknown() throws Exception {
-        int port = FreePorts.next();
-        Path data = Files.createDirectory(directory.resolve("alone"));
+        try (MatriarchServer alone = startOnlyVoter("127.0.0.12", "")) {
+            int port = alone.clientPort();
+
+            run(TRANSFER + "127.0.0.12:" + port).output(0);
+            assertThat(run(TRANSFER + "zk.test:" + port).output(2))
+                    .contains("is the only voter", "127.0.0.11:" + port, "127.0.0.13:" + port);
+        }
+    }
+
+    @Test
+    void transfer_takesTheVotersOwnNameForOneServer() throws Exception {
+        try (MatriarchServer voter = startOnlyVoter("localhost", "")) {
+            assertThat(run(TRANSFER + "localhost:" + voter.clientPort()).output(0))
+                    .contains("already the leader");
+        }
+    }
+
+    @Test
+    void transfer_countsASilentObserverOnce() throws Exception {
+        String observer = "server.2=127.0.0.15:" + FreePorts.next() + ":" + FreePorts.next() + ":observer";
+        try (MatriarchServer voter = startOnlyVoter("127.0.0.12", observer)) {
+            int port = voter.clientPort();
+
+            assertThat(run(TRANSFER + "multihomed.test:" + port + ",127.0.0.14:" + port)
+                            .output(0))
+                    .contains("already the leader");
+        }
+    }
+
+    /** Starts server 1 with {@code host} in its own line. Clients reach it at 127.0.0.12. */
+    private static MatriarchServer startOnlyVoter(String host, String otherLine) throws Exception {
+        Path data = Files.createTempDirectory(directory, "voter");
         Files.writeString(data.resolve("myid"), "1\n");
         String config = String.join(
                 "\n",
                 "initLimit=10\nsyncLimit=5\nstandaloneEnabled=false\nadmin.enableServer=false\ndataDir=" + data,
-                "clientPort=" + port + "\nclientPortAddress=127.0.0.12",
-                "server.1=127.0.0.12:" + FreePorts.next() + ":" + FreePorts.next());
-        try (MatriarchServer alone =
-                MatriarchServer.start(ServerConfig.load(Files.writeString(data.resolve("zoo.cfg"), config)))) {
-            assertThat(alone.awaitServing(Duration.ofSeconds(90))).isTrue();
-
-            run("ensemble transfer-leader --to 1 --servers 127.0.0.12:" + port).output(0);
-            assertThat(run("ensemble transfer-leader --to 1 --servers zk.test:" + port)
-                            .output(2))
-                    .contains("is the only voter", "127.0.0.11:" + port, "127.0.0.13:" + port);
-        }
+                "clientPort=" + FreePorts.next() + "\nclientPortAddress=127.0.0.12",
+                "server.1=" + host + ":" + FreePorts.next() + ":" + FreePorts.next(),
+                otherLine);
+        MatriarchServer voter =
+                MatriarchServer.start(ServerConfig.load(Files.writeString(data.resolve("zoo.cfg"), config)));
+        assertThat(voter.awaitServing(Duration.ofSeconds(90))).isTrue();
+        return voter;
     }
 
     private static CommandJvm run(String line) throws Exception {

@@ -135,7 +135,7 @@ public final class EnsembleDiscovery {
         return List.copyOf(addresses);
     }
 
-    /** Returns the silent addresses that the last report omits. They are no further servers, unless the membership is wrong. */
+    /** Returns the silent addresses that the last report omits. They are further servers only if the membership is wrong. */
     List<Address> silentAliases() {
         return List.copyOf(silentAliases);
     }
@@ -158,7 +158,7 @@ public final class EnsembleDiscovery {
         for (int round = 0; members != null && round < MAX_ROUNDS; round++) {
             forgetChangedMembers(members, servers);
             identify(members, servers);
-            removeSilentAliases(servers);
+            removeSilentAliases(members, servers);
             servers.addAll(findOthers(members, servers));
             Configuration better = betterThan(members, servers);
             if (better == null) {
@@ -211,7 +211,7 @@ public final class EnsembleDiscovery {
     }
 
     /** Drops the addresses of a responding name that are down and belong to no further member, as on a host with several interfaces. */
-    private void removeSilentAliases(List<ServerReport> servers) {
+    private void removeSilentAliases(Configuration members, List<ServerReport> servers) {
         List<ServerReport> responding =
                 servers.stream().filter(server -> server.failure() == null).toList();
         List<ServerReport> aliases = servers.stream()
@@ -221,7 +221,11 @@ public final class EnsembleDiscovery {
                                         && (server.sid() == null || Objects.equals(server.sid(), other.sid()))))
                 .toList();
         servers.removeAll(aliases);
-        aliases.stream().filter(alias -> alias.sid() == null).forEach(alias -> silentAliases.add(alias.address()));
+        aliases.stream()
+                .filter(alias -> alias.sid() == null
+                        && responding.stream()
+                                .noneMatch(other -> sharesName(alias, other) && hasOwnName(members, other)))
+                .forEach(alias -> silentAliases.add(alias.address()));
     }
 
     /** Keeps one report of each standalone server, and drops the addresses of its name that are down. */
@@ -261,16 +265,19 @@ public final class EnsembleDiscovery {
                 && one.address().named().equals(other.address().named());
     }
 
-    /** The host in a member's own server line is one server, however many addresses it has. Users know the server by that name. */
+    /** Users know a server by the name in its own server line. */
     private static void restoreOwnNames(Configuration members, List<ServerReport> servers) {
-        servers.replaceAll(server -> {
-            Long sid = server.sid();
-            Member member = sid == null ? null : members.member(new ServerId(sid));
-            Address name = server.address().named();
-            boolean isOwn = member != null
-                    && member.addresses().stream().anyMatch(own -> own.host().equalsIgnoreCase(name.host()));
-            return isOwn ? server.identified(name, sid) : server;
-        });
+        servers.replaceAll(server ->
+                hasOwnName(members, server) ? server.identified(server.address().named(), server.sid()) : server);
+    }
+
+    /** Returns whether the server was queried at the host in its own server line. That is one server, however many addresses it has. */
+    private static boolean hasOwnName(Configuration members, ServerReport server) {
+        Long sid = server.sid();
+        Member member = sid == null ? null : members.member(new ServerId(sid));
+        String host = server.address().named().host();
+        return member != null
+                && member.addresses().stream().anyMatch(own -> own.host().equalsIgnoreCase(host));
     }
 
     private List<ServerReport> queryAll(Map<Address, @Nullable Long> addresses) {

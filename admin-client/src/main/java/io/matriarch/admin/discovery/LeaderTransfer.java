@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -120,19 +119,21 @@ public final class LeaderTransfer {
         List<ServerReport> silent = report.servers().stream()
                 .filter(server -> server.failure() != null)
                 .toList();
-        List<Address> aliases = discovery.silentAliases();
-        long possibleMembers =
-                report.servers().stream().filter(report::isMember).count() + aliases.size();
-        String addresses = Stream.concat(silent.stream().map(ServerReport::address), aliases.stream())
+        List<String> addresses = Stream.concat(
+                        silent.stream().map(ServerReport::address), discovery.silentAliases().stream())
                 .map(Address::toString)
-                .collect(Collectors.joining(", "));
+                .distinct()
+                .toList();
+        long responding = report.servers().stream()
+                .filter(server -> server.failure() == null && report.isMember(server))
+                .count();
         boolean isExplained = silent.stream().allMatch(report::isMember)
-                && possibleMembers <= members.members().size();
+                && responding + addresses.size() <= members.members().size();
         return addresses.isEmpty() || isExplained
                 ? null
                 : leader.name()
-                        + " is the only voter in its own configuration, which does not account for all silent addresses ("
-                        + addresses + ")";
+                        + " is the only voter in its own server.N lines, which do not cover all silent addresses ("
+                        + String.join(", ", addresses) + "). Correct those lines, or list only the servers in them";
     }
 
     private static Result transfer(Network network, Address server, EnsembleDiscovery discovery, long target)
