@@ -186,7 +186,7 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
         port.proofs().judge(proof, ip);
     }
 
-    /** Reads the request that waits for the core's admission. */
+    /** Reads the request that waits for the core's admission, or for its turn. */
     public void admit() {
         if (reader != null) {
             reader.admitted();
@@ -249,7 +249,7 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
 
     /** Closes a half-closed connection once all of its responses have been sent. */
     private void closeIfDone() {
-        if (isInputEnded && phase == Phase.FRAMES && unanswered <= 0 && !isWaitingForMemory()) {
+        if (isInputEnded && phase == Phase.FRAMES && unanswered <= 0 && !isInputWaiting()) {
             dropped("closed by the client");
             closeAfterFlush();
         }
@@ -320,7 +320,7 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
         fail(reason);
     }
 
-    private boolean isWaitingForMemory() {
+    private boolean isInputWaiting() {
         return reader != null && reader.isWaiting();
     }
 
@@ -334,7 +334,7 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
 
     private void adjustReading() {
         // Keep reading while closing: input is discarded until the client closes its side.
-        conduit.setReading(phase == Phase.CLOSING || !(isPausedByCore || isWaitingForMemory()));
+        conduit.setReading(phase == Phase.CLOSING || !(isPausedByCore || isInputWaiting()));
     }
 
     // --- from the socket ---------------------------------------------------------------------------------------------
@@ -418,6 +418,15 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
                 load.requested(frame, framesReceived == 1);
             }
             port.received(requiredId(), frame);
+        }
+
+        @Override
+        public boolean yieldTurn() {
+            boolean isFull = port.events().isBatchFull();
+            if (isFull) {
+                port.events().nextTurn(ClientLink.this::admit);
+            }
+            return isFull;
         }
 
         @Override

@@ -17,6 +17,9 @@ final class RequestReader {
 
     private static final int SPARE_BYTES = 128;
 
+    /** The requests that a connection delivers before it gives way to the others, if the batch is full. */
+    private static final int REQUESTS_PER_TURN = 16;
+
     private final Connection connection;
     private final ReadAhead memory;
     private final ReceiveBuffer readAhead = new ReceiveBuffer();
@@ -28,8 +31,10 @@ final class RequestReader {
     private byte @Nullable [] frame;
     private int filledBytes;
 
-    /** Whether the core has yet to admit the current request. */
+    /** Whether the core has yet to admit the current request, or the next request waits for the next turn. */
     private boolean isWaiting;
+
+    private int deliveredCount;
 
     /** The input that a waiting connection could not refuse, because TLS decrypts whole records. It is kept outside the heap. */
     private @Nullable ByteBuf overflow;
@@ -49,7 +54,10 @@ final class RequestReader {
 
         void received(Bytes frame, long nowNanos);
 
-        /** The reader may have started or stopped waiting for memory. */
+        /** If the core's batch is full, arranges a call of {@link RequestReader#admitted} in the next turn, and returns true. */
+        boolean yieldTurn();
+
+        /** The reader may have started or stopped waiting. */
         void waitingChanged();
     }
 
@@ -136,6 +144,7 @@ final class RequestReader {
             current = null;
             frame = null;
             connection.received(complete, nowNanos);
+            isWaiting = ++deliveredCount % REQUESTS_PER_TURN == 0 && readAhead.length() > 0 && connection.yieldTurn();
         }
     }
 
@@ -190,7 +199,7 @@ final class RequestReader {
         countedBytes = bytes;
     }
 
-    /** Continues with the request that the core has admitted. */
+    /** Continues with the request that the core has admitted, or that has waited for its turn. */
     void admitted() {
         isWaiting = false;
         resume();

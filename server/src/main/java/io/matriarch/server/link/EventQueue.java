@@ -18,6 +18,11 @@ public interface EventQueue {
     /** Returns a new id for an accepted connection. */
     LinkId nextLinkId();
 
+    /** Whether the current or next batch has so many events that further requests should wait for the {@link #nextTurn}. */
+    default boolean isBatchFull() {
+        return false;
+    }
+
     /** Returns the monotonic time of the step whose effects are being performed. */
     default long steppedNanos() {
         return System.nanoTime();

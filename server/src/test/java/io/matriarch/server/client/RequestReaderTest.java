@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,8 @@ class RequestReaderTest {
         boolean hasCredit;
         boolean isAdmitted;
         boolean isAnnounced;
+        boolean isBatchFull;
+        boolean hasYielded;
         int reportedBytes;
 
         void read(ByteBuffer socket, int maxBytes) {
@@ -37,7 +40,8 @@ class RequestReaderTest {
         }
 
         void admit() {
-            isAdmitted = true;
+            isAdmitted = !hasYielded;
+            hasYielded = false;
             reader.admitted();
         }
 
@@ -73,6 +77,13 @@ class RequestReaderTest {
         }
 
         @Override
+        public boolean yieldTurn() {
+            assertThat(hasYielded).isFalse();
+            hasYielded = isBatchFull;
+            return isBatchFull;
+        }
+
+        @Override
         public void waitingChanged() {}
     }
 
@@ -105,6 +116,7 @@ class RequestReaderTest {
         Client client = new Client();
         while (socket.hasRemaining() || client.reader.isWaiting()) {
             client.hasCredit = random.nextBoolean();
+            client.isBatchFull = random.nextBoolean();
             int count = 1 + random.nextInt(1 << random.nextInt(17));
             if (client.reader.isWaiting() && (!isEncrypted || random.nextBoolean())) {
                 client.admit();
@@ -116,6 +128,30 @@ class RequestReaderTest {
         assertThat(client.frames).isEqualTo(frames);
         assertThat(client.reader.isIdle()).isTrue();
         assertThat(memory.readLimitBytes()).isEqualTo(idleReadBytes);
+    }
+
+    /** Without credit, each admission announces the next request, which would keep one batch going. */
+    @ParameterizedTest
+    @CsvSource({"true, true, 16", "false, true, 16", "true, false, 100", "false, false, 100"})
+    void aFullBatchTakesFewRequestsFromEachConnection(boolean hasCredit, boolean isBatchFull, int perTurn) {
+        List<Bytes> frames =
+                IntStream.range(20, 120).mapToObj(RequestReaderTest::frame).toList();
+        Client client = new Client();
+        client.hasCredit = hasCredit;
+        client.isBatchFull = isBatchFull;
+        client.read(stream(frames), Integer.MAX_VALUE);
+
+        for (int taken = 0; taken < frames.size(); taken += perTurn) {
+            if (taken > 0) {
+                client.admit();
+            }
+            while (client.isAnnounced) {
+                client.admit();
+            }
+            assertThat(client.frames).isEqualTo(frames.subList(0, Math.min(frames.size(), taken + perTurn)));
+        }
+        assertThat(client.reader.isIdle()).isTrue();
+        assertThat(client.reader.isWaiting()).isFalse();
     }
 
     @Test

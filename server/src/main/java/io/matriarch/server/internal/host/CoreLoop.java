@@ -44,6 +44,9 @@ final class CoreLoop implements EventQueue {
     /** The number of clients that are flushed at once. One write can trigger a watch of every client, and each flush is a system call. */
     private static final int MAX_FLUSHES = 128;
 
+    /** No socket is polled during a batch, and the input that 100 connections have read ahead can hold 100,000 requests. */
+    private static final int FULL_BATCH_EVENTS = 1024;
+
     /** Steps within the same 2^17 ns, or 0.13 ms, share one reading of the wall clock. */
     private static final int WALL_CLOCK_SHIFT = 17;
 
@@ -64,6 +67,9 @@ final class CoreLoop implements EventQueue {
 
     private @Nullable ScheduledFuture<?> alarm;
     private long alarmNanos = Long.MAX_VALUE;
+    /** The events of the current or next batch, including those that it has processed. */
+    private int batchEvents;
+
     private boolean isBatchDue;
     private boolean isTurnDue;
 
@@ -219,6 +225,7 @@ final class CoreLoop implements EventQueue {
             return;
         }
         events.add(event);
+        batchEvents++;
         if (!isBatchDue) {
             isBatchDue = true;
             // Runs after the other sockets of this iteration were read, so that their events join the batch.
@@ -245,6 +252,11 @@ final class CoreLoop implements EventQueue {
         }
         requestCreditBytes -= heapBytes;
         return true;
+    }
+
+    @Override
+    public boolean isBatchFull() {
+        return batchEvents >= FULL_BATCH_EVENTS;
     }
 
     @Override
@@ -284,6 +296,7 @@ final class CoreLoop implements EventQueue {
         }
         flush();
         isBatchDue = false;
+        batchEvents = events.size();
         if (!events.isEmpty() && !isStopped) {
             isBatchDue = true;
             loop.execute(this::batch);
