@@ -17,7 +17,7 @@ final class RequestReader {
 
     private static final int SPARE_BYTES = 128;
 
-    /** The requests that a connection delivers before it gives way to the others, if the batch is full. */
+    /** Once the batch is full, a connection delivers at most this many requests before it yields. */
     private static final int REQUESTS_PER_TURN = 16;
 
     private final Connection connection;

@@ -18,7 +18,7 @@ public interface EventQueue {
     /** Returns a new id for an accepted connection. */
     LinkId nextLinkId();
 
-    /** Whether the current or next batch has so many events that further requests should wait for the {@link #nextTurn}. */
+    /** Whether the batch is so large that further requests should wait for {@link #nextTurn}, which must then defer its task. */
     default boolean isBatchFull() {
         return false;
     }
